@@ -116,6 +116,9 @@ GArray *print_metrics(Samples *samples, const PrintOrder *order, GError **error)
         if (!samples_measures_machine(samples_metric(samples, m))) g_array_append_val(chosen, m);
 
     g_auto(GStrv) names = asked_names(samples, order);
+    for (char **name = names; !all && *name; name++)
+        samples_add_zeros(samples, *name); /* before the empty ones, which must come last */
+
     for (char **name = names; !all && *name; name++) {
         if (look_up_metric(samples, *name, chosen)) continue;
         if (could_have(samples, *name)) {

@@ -27,10 +27,6 @@ static GPtrArray *notices_of(const Tuning *tuning)
     GPtrArray *notices = notices_new();
     causes_of_results(tuning->samples, NULL, notices);
 
-    g_autofree char *cases = tuning_note(tuning);
-    if (cases)
-        notices_add(notices, NOTICE_NOTE, "%s", cases);
-
     if (tuning->best && tuning->best->cut_goal) {
         g_autofree char *bound = goal_bound_note(tuning->best->cut_goal);
         notices_add(notices, NOTICE_NOTE, "%s", bound);
@@ -113,8 +109,9 @@ const Command command_tune = {
     .details = "Searches the variants and the [sweep].  A setting meets an [expect] section if its whole 95 % "
                "confidence interval does.  A goal of exactly 0 or 100 % is met if no run misses it.  An [expect] with "
                "`of` or `where` applies only to the matching settings, and a setting without any goal cannot win.  A "
-               "goal on a metric that counts only some cases, such as a latency, also requires that it covers 90 % of "
-               "the cases (99 % for a p99 or a maximum), unless another [expect] sets that share.\n\n"
+               "limit on a percentile counts a miss as never arriving.  Another goal on a metric that counts only some "
+               "cases, such as a mean latency, also requires that it covers 90 % of the cases (99 % for a maximum), "
+               "unless another [expect] sets that share.\n\n"
                "Each setting gets 3 runs; then only the cheapest that can still win get more, up to replications-max.  "
                "At least 400 runs with new seeds confirm the winner, unless its results are exact, or replications-max "
                "or a budget of 200 million events allows only fewer.  If no setting can prove a share of successes, "

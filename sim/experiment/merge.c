@@ -136,9 +136,12 @@ static bool copy(sqlite3 *db, const char *file, const char *target, bool first, 
     bool all = first || g_strcmp0(details, "figures") != 0;
     /* One transaction, because a run may be adding to the source. */
     bool ok = database_exec(source, file, "BEGIN", error) && has_new_runs(db, source, file, error);
-    for (const char *const *table = schema_tables; ok && *table; table++)
+    for (const char *const *table = schema_tables; ok && *table; table++) {
+        if (g_str_equal(*table, "percentile"))
+            continue; /* the exports pool the merged runs */
         if (strcmp(*table, "meta") == 0 ? first : all || !g_strv_contains(schema_detail_tables, *table))
             ok = upgrade_copy(source, file, db, target, *table, error);
+    }
     ok = ok && (!first || copy_paths(db, source, target, error));
     ok = ok && join_meta(db, source, target, planned, error);
     sqlite3_close(source);

@@ -20,8 +20,8 @@ typedef enum { MODEL_OF_SECTION, MODEL_OF_RUN } ModelLevel;
 /* Stores a metric of this section, or adds to its total, but not both.  `denominator` is 0 unless it is a ratio. */
 void model_store(ModelScope *scope, ModelLevel level, const char *metric, double value, double denominator);
 
-/* Stores the values of the whole run in the table `histogram`.  `name` is static. */
-void model_store_histogram(ModelScope *scope, const char *name, const Histogram *values);
+/* Stores the values of this section, or of the whole run, in the table `histogram`. */
+void model_store_histogram(ModelScope *scope, ModelLevel level, const char *name, const Histogram *values);
 
 /* For build(): returns a random stream that depends on the name of the process, and not on the section.  So a caller and
  * a producer in two variants get the same one.  Each further call for a process returns another stream. */

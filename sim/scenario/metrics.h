@@ -45,6 +45,9 @@ const Model *metric_model(const char *name);
 /* Like metric_find(), but reports an unknown name as an error in `key`, with a suggestion. */
 const MetricName *metric_check(const Keys *keys, const char *key, const char *name);
 
+/* The same for a key that cannot take percentile() and within(). */
+const MetricName *metric_check_of_run(const Keys *keys, const char *key, const char *name);
+
 /* Returns the full name of a metric of this model for a short name that a user wrote.  For example, `executions`
  * is rpc_executions, and dropped(peer-gone) is zmq_dropped_peer_gone.  NULL if there is no such metric.  Free it. */
 char *metric_expand(const Model *model, const char *name);

@@ -55,8 +55,9 @@ opens() {
     has_all_rows merged
     outcome $? "$what: the merged results have all rows"
     columns=$(head -n 1 "$release/$name/runs.csv" | tr -d '"\r' | sed 's/[^,]*/"&"/g')
+    local unless_pooled="iif(metric GLOB '*_p[0-9][0-9]_ms*', '', mean || ' ' || pooled)"       # test_pooled.py has these
     same_numbers "$release/$name/runs.csv" merged/runs.csv "$columns" &&
-        same_numbers "$release/$name/summary.csv" merged/summary.csv "variant, metric, mean, n, min, max, pooled"
+        same_numbers "$release/$name/summary.csv" merged/summary.csv "variant, metric, n, min, max, $unless_pooled"
     outcome $? "$what: the numbers are those of the release"
 }
 

@@ -55,7 +55,8 @@ bool choice_search(Choice *choice, const Experiment *experiment, GError **error)
 void choice_clear(Choice *choice);
 G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(Choice, choice_clear)
 
-/* Returns the mean over the runs of a standing that have the metric; NaN if none has, or if it needs all runs. */
+/* Returns the mean over the runs of a standing that have the metric; NaN if none has, or if it needs all runs.
+ * A percentile is pooled. */
 double standing_mean(const Standing *standing, const char *metric);
 
 /* Returns that mean with the marks of `run`.  As there, a cost per delivery is pooled. */

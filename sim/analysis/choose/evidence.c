@@ -25,6 +25,8 @@ static bool summarize_runs(const Choice *choice, const Standing *standing, const
     TrialRuns runs = { contender->family ? choice->question->base : choice->question->written, contender->variant, 0,
                        replications, results->len };
     *samples = trial_samples_new(&runs, &(TrialVariant){ lines, standing->setup->edited->scenario, results }, 1, error);
+    if (*samples)
+        samples_add_zeros(*samples, choice->metric);
     return *samples != NULL;
 }
 

@@ -5,6 +5,7 @@
 
 #include "analysis/cells.h"
 #include "analysis/choose/choice.h"
+#include "report/judge/time_goal.h"
 #include "report/stored/headline.h"
 #include "report/format/json.h"
 #include "report/format/layout.h"
@@ -156,6 +157,10 @@ static const char *verdict_text(const Standing *standing)
 
 static double goal_value(const Choice *choice, const Standing *standing, guint index)
 {
+    const Expect *goal = choice->question->base->expects->pdata[index];
+    if (goal_limits_percentile(goal))
+        return standing_mean(standing, goal->metric);
+
     const GPtrArray *runs = standing->runs;
     return goals_value(choice->question->base->expects, index, (const MeasuredRun *const *)runs->pdata, runs->len);
 }

@@ -16,6 +16,7 @@
 #include "report/format/measure.h"
 #include "report/interval/delivery_interval.h"
 #include "report/stored/lower_bound.h"
+#include "report/stored/times.h"
 #include "scenario/quantity.h"
 #include "scenario/rare_counts.h"
 #include "world/features/note_topics.h"
@@ -265,7 +266,7 @@ static void trial_read(Runs *runs, RunRequest request, const Trial *trial)
 
     for (guint m = 0; runs->metrics[m]; m++) {
         g_assert(m < WATCHED_MOST);
-        double value = trial->result ? result_metric(trial->result, runs->metrics[m]) : NAN;
+        double value = trial->result ? result_any_metric(trial->result, runs->metrics[m]).value : NAN;
         g_autofree char *companion = rare_count_companion(runs->metrics[m]);
         if (isnan(value) && companion && trial->result && !isnan(result_metric(trial->result, companion)))
             value = 0;

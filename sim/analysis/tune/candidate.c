@@ -9,9 +9,11 @@
 #include "report/judge/expectation.h"
 #include "report/judge/flaw.h"
 #include "report/judge/overload.h"
+#include "report/judge/time_goal.h"
 #include "report/stored/absence.h"
 #include "report/stored/final_losses.h"
 #include "report/stored/headline.h"
+#include "report/stored/percentiles.h"
 #include "scenario/metrics.h"
 #include "scenario/quantity.h"
 
@@ -29,7 +31,8 @@ bool tuning_find_row(const Tuning *tuning, const Candidate *setting, guint *vari
     return v >= 0 && p >= 0;
 }
 
-/* Returns the replications `from` to setting->runs - 1.  The results may have more, as after a resumed search. */
+/* Returns the replications `from` to setting->runs - 1.  The results may have more, as after a resumed search.  For a
+ * limit on a percentile, the runs have their shares in time. */
 static GoalRuns runs_for(const Tuning *tuning, const Candidate *setting, const Expect *goal, uint32_t from)
 {
     const Samples *samples = tuning->samples;
@@ -39,7 +42,8 @@ static GoalRuns runs_for(const Tuning *tuning, const Candidate *setting, const E
     if (m < 0 || !tuning_find_row(tuning, setting, &v, &p) || expectation_subtracts_bound(goal, samples, v, p))
         return runs;
 
-    g_autoptr(GArray) stored = samples_runs(samples, v, p, (guint)m);
+    bool is_of_share = goal_counts_misses(goal, samples);
+    g_autoptr(GArray) stored = is_of_share ? goal_shares(goal, samples, (RowId){ v, p }) : samples_runs(samples, v, p, (guint)m);
     for (guint i = 0; i < stored->len; i++) {
         const Sample *run = &g_array_index(stored, Sample, i);
         uint32_t number = run->replication - tuning->plan->first_replication;
@@ -52,7 +56,7 @@ static GoalRuns runs_for(const Tuning *tuning, const Candidate *setting, const E
         runs.baseline = samples_runs(samples, (guint)base, p, (guint)m);
         runs.baseline_exposure = samples_exposure(samples, (guint)base, p, goal->metric);
     }
-    runs.exposure = samples_exposure(samples, v, p, goal->metric);
+    runs.exposure = is_of_share ? goal_share_exposure(goal, samples, (RowId){ v, p }) : samples_exposure(samples, v, p, goal->metric);
 
     if (is_interruption(goal->metric)) {
         Expect ratio = { .metric = HEADLINE_OF_FAILURE };
@@ -63,10 +67,21 @@ static GoalRuns runs_for(const Tuning *tuning, const Candidate *setting, const E
     return runs;
 }
 
+static Expect judged_form(const Tuning *tuning, const Expect *goal)
+{
+    return goal_counts_misses(goal, tuning->samples) ? goal_as_share(goal) : *goal;
+}
+
+/* The estimate that decides a goal. */
 static Estimate estimate_of(const Tuning *tuning, const Candidate *setting, const Expect *goal, double confidence)
 {
     g_auto(GoalRuns) runs = runs_for(tuning, setting, goal, 0);
-    return goal_estimate(goal, &runs, confidence);
+    Expect judged = judged_form(tuning, goal);
+    Estimate estimate = goal_estimate(&judged, &runs, confidence);
+    RowId row;
+    if (goal->against || !tuning_find_row(tuning, setting, &row.variant, &row.point))
+        return estimate;
+    return percentile_of_runs(tuning->samples, row, judged.metric, runs.own, estimate, confidence);
 }
 
 Estimate candidate_mean(const Tuning *tuning, const Candidate *setting, const char *metric)
@@ -91,19 +106,20 @@ static bool is_unprovable(const Tuner *tuner, const GoalJudgement *judgement)
 static CandidateState state_for(const Tuner *tuner, const Candidate *setting, const Expect *goal,
                                 const GoalJudgement *judgement)
 {
+    Expect judged = judged_form(tuner->tuning, goal);
     uint32_t runs = setting->runs - setting->unseen;
     if (!judgement->estimate.count)
         return runs >= LEAST_RUNS ? CANDIDATE_MISSES : CANDIDATE_OPEN;
 
-    uint32_t enough = goal_is_exact(goal) ? tuner->exact_runs : MIN(LEAST_RUNS, tuner->most);
+    uint32_t enough = goal_is_exact(&judged) ? tuner->exact_runs : MIN(LEAST_RUNS, tuner->most);
     if (judgement->verdict == GOAL_MET)
         return runs >= enough ? CANDIDATE_MEETS : CANDIDATE_OPEN;
-    if (goal_is_exact(goal))
+    if (goal_is_exact(&judged))
         return CANDIDATE_MISSES;
 
     Estimate wide = estimate_of(tuner->tuning, setting, goal, CONFIDENCE_TO_DROP);
     bool equal_by_chance = wide.low == wide.high && runs < enough;
-    if (excludes(goal, wide.low, wide.high) && !equal_by_chance)
+    if (excludes(&judged, wide.low, wide.high) && !equal_by_chance)
         return CANDIDATE_MISSES;
 
     /* In the search, a goal that cannot be proven gets as many runs as one of exactly 100 %. */
@@ -132,10 +148,11 @@ static bool is_same_for_all_seeds(const GoalRuns *runs, const Estimate *estimate
 static bool decides(const Tuner *tuner, Candidate *setting, const Expect *goal, const Expect *tested)
 {
     g_auto(GoalRuns) runs = runs_for(tuner->tuning, setting, tested, setting->unseen);
-    GoalJudgement judgement = goal_judge(tested, &runs);
+    Expect judged = judged_form(tuner->tuning, tested);
+    GoalJudgement judgement = goal_judge(&judged, &runs);
     CandidateState state = state_for(tuner, setting, tested, &judgement);
     setting->unprovable |= is_unprovable(tuner, &judgement);
-    setting->needs_bound |= goal_is_exact(tested) && !judgement.estimate.exact;
+    setting->needs_bound |= goal_is_exact(&judged) && !judgement.estimate.exact;
     setting->is_exact &= is_same_for_all_seeds(&runs, &judgement.estimate);
     if (!is_worse(state, setting->state))
         return false;
@@ -147,16 +164,11 @@ static bool decides(const Tuner *tuner, Candidate *setting, const Expect *goal, 
     return true;
 }
 
-double tuning_cases(const Tuning *tuning, const Expect *goal)
-{
-    return tuning->lenient ? EXPECTATION_CASES : expectation_cases(goal->metric);
-}
-
 static void judge_cases(const Tuner *tuner, Candidate *setting, const Expect *goal)
 {
     const Tuning *tuning = tuner->tuning;
     const char *share = expectation_share(goal, tuning->plan, tuning->samples, setting->variant, setting->point);
-    Expect enough = { .metric = (char *)share, .op = EXPECT_GE, .value = tuning_cases(tuning, goal) };
+    Expect enough = { .metric = (char *)share, .op = EXPECT_GE, .value = expectation_cases(goal->metric) };
     if (share && decides(tuner, setting, goal, &enough))
         setting->cases = candidate_mean(tuning, setting, share);
 }
@@ -294,6 +306,7 @@ void candidate_judge(const Tuner *tuner, Candidate *setting)
     setting->needs_bound = false;
     setting->is_exact = true;
     setting->cut_goal = NULL;
+    setting->in_time = (Estimate){ 0 };
 
     for (guint i = 0; i < plan->expects->len && setting->state != CANDIDATE_MISSES; i++) {
         const Expect *goal = plan->expects->pdata[i];
@@ -328,6 +341,11 @@ void candidate_judge(const Tuner *tuner, Candidate *setting)
         setting->value = (Estimate){ .value = NAN, .low = NAN, .high = NAN };
     else if (setting->goal)
         setting->value = estimate_of(tuner->tuning, setting, setting->goal, SAMPLES_CONFIDENCE);
+
+    if (!setting->endless && setting->goal && goal_counts_misses(setting->goal, tuner->tuning->samples)) {
+        setting->in_time = setting->value;
+        setting->value = candidate_mean(tuner->tuning, setting, setting->goal->metric);
+    }
     setting->value.cut = setting->goal && is_lower_bound(tuner->tuning, setting, setting->goal);
     setting->absence = absence_of_goal(tuner->tuning, setting);
 }

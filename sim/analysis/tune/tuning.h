@@ -41,6 +41,7 @@ typedef struct {
     bool cost_is_bound;      /* it has a flaw FOR_COST */
     const Expect *goal;      /* the goal that it misses; else one that is undecided; else its first; may be NULL */
     Estimate value;          /* its value for that goal, in all its runs */
+    Estimate in_time;        /* the share in time, if `goal` limits a percentile; else its count is 0 */
     Estimate cases;          /* the share of the cases that the metric of `goal` counts, if that is what decides;
                                  * else its count is 0 */
     GoalJudgement judgement; /* of `goal` or `cases`, in the runs that decide */
@@ -63,7 +64,6 @@ typedef struct {
     const Candidate *second;   /* the next cheapest that meets them; may be NULL */
     const Candidate *unproven; /* the cheapest such setting, unless a cheaper one is proven; may be NULL */
     double best_at;            /* the cost of `best`; for a key, in the unit of its axis in a figure */
-    bool lenient;              /* no setting had the cases for a goal on a p99 or a maximum, so fewer were accepted */
     bool allows_overload;      /* no setting met the goals without overload, so overloaded ones could win */
     bool allows_bounds;        /* the same for settings whose cost is only a lower bound */
     uint64_t runs;
@@ -89,12 +89,6 @@ const Candidate *tuning_open_cost(const Tuning *tuning);
 
 void tuning_clear(Tuning *tuning);
 G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(Tuning, tuning_clear)
-
-/* The share of the cases that a setting needs for this goal. */
-double tuning_cases(const Tuning *tuning, const Expect *goal);
-
-/* Returns the note that the best setting has fewer cases than its goal should have, or NULL.  Free it. */
-char *tuning_note(const Tuning *tuning);
 
 /* Returns a text such as "delivery ratio ≥ 99 %".  Free it. */
 char *tuning_goal_text(const Expect *goal);

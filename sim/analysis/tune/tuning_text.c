@@ -14,6 +14,7 @@
 #include "report/judge/overload.h"
 #include "analysis/tune/tuning.h"
 #include "analysis/plan_fields.h"
+#include "report/judge/time_goal.h"
 #include "report/stored/settings.h"
 #include "report/summary/blocks.h"
 #include "scenario/ini.h"
@@ -139,14 +140,11 @@ static void add_headline(GString *text, const Tuning *tuning)
     const char *goals = tuning->plan->expects->len > 1 ? "the goals" : "the goal";
     g_autofree char *cost = cost_label(tuning);
     uint32_t close = count_in(tuning, CANDIDATE_CLOSE, best);
-    g_autofree char *lenient =
-        tuning->lenient ? g_strdup_printf(" if %.0f" NO_BREAK "%% of the cases are enough", 100 * EXPECTATION_CASES)
-                        : g_strdup("");
 
     if (best) {
         g_autofree char *name = name_of(tuning, best), *value = cost_text(tuning, best);
-        g_string_append_printf(text, "%s %s the cheapest setting %s %s%s.  Its cost (%s) is %s.", name,
-                               tuning_open_cost(tuning) ? "may be" : "is", winning_words(tuning), goals, lenient, cost,
+        g_string_append_printf(text, "%s %s the cheapest setting %s %s.  Its cost (%s) is %s.", name,
+                               tuning_open_cost(tuning) ? "may be" : "is", winning_words(tuning), goals, cost,
                                value);
     } else {
         g_string_append_printf(text, "No setting %s %s%s.", close ? "is known to meet" : "meets", goals,
@@ -367,7 +365,7 @@ static void add_cases(Document *document, const Tuning *tuning)
     g_autofree char *name = name_of(tuning, last), *share = measure_value("delivery_ratio", last->cases.value);
     g_autofree char *metric = table_clean(last->goal->metric);
     document_note(document, "", "%s counts only some cases, and its goal needs %.0f" NO_BREAK "%% of them; %s has %s.",
-                  metric, 100 * tuning_cases(tuning, last->goal), name, share);
+                  metric, 100 * expectation_cases(last->goal->metric), name, share);
 }
 
 static void add_endless(Document *document, const Tuning *tuning)
@@ -383,22 +381,18 @@ static void add_endless(Document *document, const Tuning *tuning)
     }
 }
 
-char *tuning_note(const Tuning *tuning)
+/* Names the last setting before the best whose percentile is within its limit only because it leaves out the misses. */
+static void add_misses(Document *document, const Tuning *tuning)
 {
-    const Candidate *best = tuning->best;
-    for (guint i = 0; tuning->lenient && best && i < tuning->plan->expects->len; i++) {
-        const Expect *goal = tuning->plan->expects->pdata[i];
-        const char *share = expectation_share(goal, tuning->plan, tuning->samples, best->variant, best->point);
-        if (!share || expectation_cases(goal->metric) == EXPECTATION_CASES)
-            continue;
+    const Candidate *last = NULL, *end = tuning->best ? tuning->best : tuning->settings + tuning->count;
+    for (const Candidate *s = tuning->settings; s < end; s++)
+        if (s->in_time.count && s->state == CANDIDATE_MISSES && expectation_holds(s->goal, s->value.value))
+            last = s;
+    if (!last)
+        return;
 
-        g_autofree char *text = g_strdup_printf(
-            "no setting is known to meet [expect %s] with %.0f %% of the cases, so %.0f %% were accepted; add an "
-            "[expect] for %s to choose the share",
-            goal->name, 100 * expectation_cases(goal->metric), 100 * EXPECTATION_CASES, share);
-        return table_clean(text);
-    }
-    return NULL;
+    g_autofree char *name = name_of(tuning, last), *share = goal_share_text(last->goal, last->in_time.value);
+    document_note(document, "", "A goal on a percentile counts a miss as never arriving; for %s, %s.", name, share);
 }
 
 static void add_confirmation(Document *document, const Tuning *tuning)
@@ -478,6 +472,7 @@ Document *tuning_screen(const Tuning *tuning)
                       "best design. To see which failures each design can stand, use \"banyan compare\".");
     add_table(document, tuning);
     add_cases(document, tuning);
+    add_misses(document, tuning);
     add_endless(document, tuning);
     add_confirmation(document, tuning);
     add_budget(document, tuning);
@@ -534,6 +529,10 @@ static void add_setting(JsonBuilder *json, const Tuning *tuning, const Candidate
         if (setting->goal) {
             json_add(json, "goal: %s, value:", setting->goal->name);
             add_estimate(json, &setting->value);
+        }
+        if (setting->in_time.count) {
+            json_add(json, "share_in_time:");
+            add_estimate(json, &setting->in_time);
         }
         if (setting->cases.count) {
             json_add(json, "cases:");

@@ -64,8 +64,12 @@ static void add_others(GString *page, bool of_protocols)
         g_string_append_printf(page, " (%s) |\n", owners);
     }
 
-    if (!of_protocols)
-        add_row(page, "", metric_find("failure_"));
+    if (of_protocols)
+        return;
+
+    add_row(page, "", metric_find("failure_"));
+    add_row(page, "", metric_find("percentile(99.9 %)"));
+    add_row(page, "", metric_find("within(500 ms)"));
 }
 
 void reference_metrics(GString *page)

@@ -9,7 +9,7 @@
 #define NAME_OF(table, array, Row, COLUMNS, unique) #table,
 const char *const schema_run_tables[] = { RESULT_TABLES(NAME_OF) "problem", "origin", NULL };
 
-const char *const schema_tables[] = { "meta", "run", RESULT_TABLES(NAME_OF) "problem", "origin", NULL };
+const char *const schema_tables[] = { "meta", "run", RESULT_TABLES(NAME_OF) "problem", "origin", "percentile", NULL };
 
 const char *const schema_detail_tables[] = {
     "node", "link", "publication", "delivery", "arrival", "side", "packet", "step", "neighbor", "site", "member",
@@ -35,11 +35,14 @@ static const char fixed[] =
     "  replication INTEGER NOT NULL, seed INTEGER NOT NULL, status TEXT NOT NULL, events INTEGER, wall_s REAL);"
     "CREATE TABLE problem(run INTEGER PRIMARY KEY, message TEXT NOT NULL);"
     "CREATE TABLE origin(run INTEGER PRIMARY KEY, version TEXT NOT NULL);"
+    "CREATE TABLE percentile(variant TEXT, point TEXT, metric TEXT, n INTEGER, value REAL, UNIQUE(variant, point, metric));"
 
     /* Example of a query: SELECT variant, mean FROM summary WHERE metric = 'latency_mean_ms' */
-    "CREATE VIEW summary AS SELECT variant, point, metric, avg(value) AS mean, count(value) AS n,"
-    "  min(value) AS min, max(value) AS max, sum(numerator) / sum(denominator) AS pooled"
-    "  FROM outcome GROUP BY variant, point, metric ORDER BY min(run), metric;"
+    "CREATE VIEW summary AS SELECT variant, point, metric, ifnull(value, mean) AS mean, n, min, max,"
+    "  ifnull(value, pooled) AS pooled FROM (SELECT variant, point, metric, avg(value) AS mean, count(value) AS n,"
+    "    min(value) AS min, max(value) AS max, sum(numerator) / sum(denominator) AS pooled, min(run) AS first_run"
+    "    FROM outcome GROUP BY variant, point, metric)"
+    "  LEFT JOIN percentile USING (variant, point, metric, n) ORDER BY first_run, metric;"
 
     /* Example of a query:
      * SELECT avg(difference) FROM paired WHERE metric = 'delivery_ratio' AND variant = 'mesh' AND against = 'tree' */
@@ -128,6 +131,7 @@ char **schema_columns(const char *name)
     static const char *const others[][2] = {
         { "meta", "key, value" }, { "run", SCHEMA_RUN_COLUMNS },
         { "problem", "run, message" }, { "origin", "run, version" },
+        { "percentile", "variant, point, metric, n, value" },
     };
     for (size_t i = 0; i < G_N_ELEMENTS(others); i++)
         if (strcmp(others[i][0], name) == 0) return g_strsplit(others[i][1], ", ", -1);

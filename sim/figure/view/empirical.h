@@ -33,7 +33,8 @@ GPtrArray *empirical_of_cells(Samples *samples, const PlotRoles *roles, const Qu
 /* The quantile for a share from 0 to 1 (0.5: the median); NaN if there are no values. */
 double empirical_quantile(const EmpiricalValues *values, double share);
 
-/* The mean of this quantile over the runs.  If a metric measures this quantile, returns the mean of that metric. */
+/* The mean of this quantile over the runs.  Latencies and completion times are pooled instead.  If a metric measures this
+ * quantile, returns its value. */
 double empirical_mean_quantile(const Samples *samples, const PlotCell *cell, const Quantity *quantity,
                                const Empirical *spread, double share);
 

@@ -414,11 +414,12 @@ void view_statistics(PlotSheet *sheet, RunCount runs, const char *intervals)
     if (!intervals && sheet->key_start)
         return; /* the part above has said it */
 
+    const char *values = runs.is_pooled ? "Pooled over" : "Means of";
     if (runs.most < 2)
         g_string_assign(sheet->statistics, "One run.");
     else if (!intervals)
-        g_string_printf(sheet->statistics, "Means of %s.", run_count_text(runs));
+        g_string_printf(sheet->statistics, "%s %s.", values, run_count_text(runs));
     else
-        g_string_printf(sheet->statistics, "Means of %s; %s show 95\u00a0%% confidence intervals.",
+        g_string_printf(sheet->statistics, "%s %s; %s show 95\u00a0%% confidence intervals.", values,
                         run_count_text(runs), intervals);
 }

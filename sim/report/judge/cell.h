@@ -30,6 +30,7 @@ typedef enum {
     MARK_ROUNDS_LEFT,
     MARK_BACKLOG,
     MARK_QUEUEING,
+    MARK_MEAN_PERCENTILE,
     MARK_OVERLOADED,
     MARK_BRIEF_OVERLOAD,
     MARK_LOAD_UNCHECKED,
@@ -74,6 +75,7 @@ const char *cell_symbols(const Samples *samples, guint variant, guint point, con
 /* The fewest and the most runs behind some values. */
 typedef struct {
     guint least, most;
+    bool is_pooled; /* the values are percentiles of all these runs together */
 } RunCount;
 
 void run_count_include(RunCount *count, guint runs); /* ignores 0 */

@@ -35,7 +35,6 @@ const char *obstacle_reason(Obstacle obstacle)
         [OBSTACLE_LESS_WORK] = "the variant with the higher rate completes less",
         [OBSTACLE_CATCH_UP] = "only one of the two also delivers to restarted nodes, which takes longer",
         [OBSTACLE_MISSES] = "the smaller percentile leaves out more cases, and might lose its lead if these counted",
-        [OBSTACLE_FEW_CASES] = "the smaller percentile may come only from a smaller number of receivers",
         [OBSTACLE_LENIENT] = "the smaller interruption may come only from a more generous limit of lateness",
         [OBSTACLE_SHORTER_STREAM] =
             "the smaller interruption is still growing, and its stream ends sooner after the failure",

@@ -49,6 +49,13 @@ double share_without_departures(const Samples *samples, guint variant, guint poi
     return sum / count;
 }
 
+double expected_without_departures(const Samples *samples, RowId row, const char *share, const Sample *run)
+{
+    if (!applies_to(share) || samples_find(samples->metrics, DEPARTED) < 0)
+        return run->denominator;
+    return fmin(run->denominator, run->numerator + other_misses_in(samples, row.variant, row.point, run->replication));
+}
+
 double run_share_without_departures(const RunResult *result, const char *share)
 {
     const MetricRow *own = result_metric_row(result, share), *whole = result_metric_row(result, WHOLE);

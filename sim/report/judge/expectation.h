@@ -9,6 +9,7 @@ typedef struct {
     bool holds;
     double low, high;           /* 95 % confidence interval if `observed` is a difference between variants; else NaN */
     double observed;            /* the first value that violates the expectation, else the first value; NaN: no data */
+    double share;               /* for a limit on a percentile: the share in time (time_goal.h); else NaN */
     const char *variant;        /* variant with the value `observed`; NULL if the expectation matches no variant */
     const char *point;          /* sweep point with the value `observed`, as JSON; NULL if `variant` is NULL */
     bool is_proven;             /* it holds, and no row leaves a doubt (proof.h) */
@@ -30,6 +31,11 @@ typedef struct {
     RowId row;
     Estimate observed;
     bool holds;
+
+    /* What decides: the goal and `observed`, or else the share in time (time_goal.h). */
+    bool is_of_share;
+    Expect goal;
+    Estimate judged;
 } RowVerdict;
 
 RowVerdict expectation_in_row(const Expect *expect, const Samples *samples, RowId row);
@@ -37,11 +43,11 @@ RowVerdict expectation_in_row(const Expect *expect, const Samples *samples, RowI
 /* A goal on a metric that counts only some cases says little unless this share of the cases counts. */
 #define EXPECTATION_CASES 0.9
 
-/* The share that a goal on this metric needs: EXPECTATION_CASES, or more for a p99 or a maximum. */
+/* The share that a goal on this metric needs: EXPECTATION_CASES, or more for a maximum. */
 double expectation_cases(const char *metric);
 bool expectation_lacks_cases(const Expect *expect, double share);
 
-/* Returns the metric that gives this share; it lives as long as `samples`.  Returns NULL if the metric counts all cases,
+/* Returns the metric that gives this share; it lives as long as `samples`.  Returns NULL if the goal counts all cases,
  * or if another expectation for this variant and sweep point names the share. */
 const char *expectation_share(const Expect *expect, const Plan *plan, const Samples *samples, uint32_t variant,
                               uint32_t point);

@@ -35,7 +35,7 @@ static GoalRow judge_goal(const Plan *plan, guint index, const Samples *samples,
 
     bool is_proven = proof_in_row(goal, samples, &verdict);
     if (!verdict.holds) {
-        bool is_within_limit = expectation_holds(goal, verdict.observed.value);
+        bool is_within_limit = expectation_holds(&verdict.goal, verdict.judged.value);
         return (GoalRow){ is_within_limit ? OUTCOME_UNENDED : OUTCOME_MISSED, is_proven, index, NAN };
     }
 

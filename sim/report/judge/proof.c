@@ -9,6 +9,7 @@
 #include "report/judge/causes.h"
 #include "report/judge/comparison.h"
 #include "report/judge/more_runs.h"
+#include "report/judge/time_goal.h"
 #include "report/stored/estimator.h"
 #include "report/stored/row_facts.h"
 #include "scenario/place.h"
@@ -102,7 +103,7 @@ static DoubtKind doubt_kind(const Expect *expect, const Samples *samples, const 
         return doubt_of_difference(expect, samples, row);
 
     bool needs_proof = expect->op != EXPECT_EQ;
-    bool is_proven = goal_is_proven(expect, &verdict->observed, is_deterministic(expect, samples, row));
+    bool is_proven = goal_is_proven(&verdict->goal, &verdict->judged, is_deterministic(expect, samples, row));
     if (needs_proof && !is_proven)
         return DOUBT_CHANCE;
     return runs_for_time(expect, samples, row) > 0 ? DOUBT_SLOW_RUN : DOUBT_NONE;
@@ -117,18 +118,19 @@ bool proof_in_row(const Expect *limit, const Samples *samples, const RowVerdict 
     if (verdict->holds)
         return doubt_kind(limit, samples, verdict) == DOUBT_NONE;
 
-    Expect miss = *limit;
-    miss.op = opposites[limit->op];
+    const Expect *goal = &verdict->goal;
+    Expect miss = *goal;
+    miss.op = opposites[goal->op];
     RowId row = verdict->row;
-    const Estimate *observed = &verdict->observed;
+    const Estimate *observed = &verdict->judged;
     if (expectation_rests_on_bound(&miss, samples, row.variant, row.point))
         return false;
     if (observed->count < 2)
         return observed->exact || is_deterministic(limit, samples, row);
 
     /* One run with a miss refutes an exact goal, and one period without an end any upper limit. */
-    bool lacks_end = expectation_holds(limit, observed->value);
-    return goal_is_exact(limit) || lacks_end || goal_interval_meets(&miss, observed);
+    bool lacks_end = expectation_holds(goal, observed->value);
+    return goal_is_exact(goal) || lacks_end || goal_interval_meets(&miss, observed);
 }
 
 size_t proof_random_runs(const Expect *goal, const Samples *samples, RowId row)
@@ -143,15 +145,20 @@ size_t proof_random_runs(const Expect *goal, const Samples *samples, RowId row)
 static double runs_to_prove(const Expect *expect, const Samples *samples, const RowVerdict *verdict)
 {
     RowId row = verdict->row;
-    guint metric = (guint)samples_find(samples->metrics, expect->metric);
-    double trials = samples_cell(samples, row.variant, row.point, metric)->trials;
-    bool has_minimum = expect->op == EXPECT_GE || expect->op == EXPECT_GT || expect->op == EXPECT_WITHIN;
-    if (!(trials > 0) || !has_minimum || expect->value >= 1 || !(verdict->observed.low < expect->value))
+    const Expect *goal = &verdict->goal;
+    g_autoptr(GArray) runs =
+        verdict->is_of_share
+            ? goal_shares(expect, samples, row)
+            : samples_runs(samples, row.variant, row.point, (guint)samples_find(samples->metrics, goal->metric));
+
+    double trials = runs_trials(goal->metric, runs);
+    bool has_minimum = goal->op == EXPECT_GE || goal->op == EXPECT_GT || goal->op == EXPECT_WITHIN;
+    if (!(trials > 0) || !has_minimum || goal->value >= 1 || !(verdict->judged.low < goal->value))
         return 0;
 
-    Exposure exposure = samples_exposure(samples, row.variant, row.point, expect->metric);
-    double runs = runs_needed_for(expect->metric, &verdict->observed, trials, &exposure, expect->value);
-    return fmax(runs, (double)verdict->observed.count + 1);
+    Exposure exposure = samples_exposure(samples, row.variant, row.point, goal->metric);
+    double needed = runs_needed_for(goal->metric, &verdict->judged, trials, &exposure, goal->value);
+    return fmax(needed, (double)verdict->judged.count + 1);
 }
 
 /* Judges the row with this index in the plan.  Returns false if the expectation does not apply to it. */
@@ -225,7 +232,8 @@ void proof_judge(const Plan *plan, Samples *samples, GArray *verdicts)
 
 static char *reason_text(const Expect *expect, const Doubt *doubt)
 {
-    const Estimate *observed = &doubt->verdict.observed;
+    const Estimate *observed = &doubt->verdict.judged;
+    const Expect *goal = &doubt->verdict.goal;
     if (doubt->kind == DOUBT_BOUND)
         return g_strdup_printf("%s%s " ONLY_LOWER_BOUND, expect->metric, expect->against ? " of one variant" : "");
     if (doubt->kind == DOUBT_PENDING)
@@ -237,11 +245,11 @@ static char *reason_text(const Expect *expect, const Doubt *doubt)
     if (observed->count < 2)
         return g_strdup("a single run gives no proof");
     if (doubt->runs_needed > 0)
-        return delivery_support_text(observed, expect->value, 0);
+        return delivery_support_text(observed, goal->value, 0);
 
-    g_autofree char *low = digits_format("%.15g", expectation_rounded(expect, observed->low, 4));
-    g_autofree char *high = digits_format("%.15g", expectation_rounded(expect, observed->high, 4));
-    return g_strdup_printf("the 95 %% confidence interval of %s is %s to %s", expect->metric, low, high);
+    g_autofree char *low = digits_format("%.15g", expectation_rounded(goal, observed->low, 4));
+    g_autofree char *high = digits_format("%.15g", expectation_rounded(goal, observed->high, 4));
+    return g_strdup_printf("the 95 %% confidence interval of %s is %s to %s", doubt->verdict.is_of_share ? "the share in time" : expect->metric, low, high);
 }
 
 char *proof_note(const Plan *plan, const Samples *samples, const GArray *verdicts)

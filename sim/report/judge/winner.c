@@ -5,10 +5,10 @@
 #include "report/judge/departures.h"
 #include "report/judge/flaw.h"
 #include "report/judge/interruption_lead.h"
-#include "report/judge/percentile_lead.h"
 #include "report/judge/survivor_bias.h"
 #include "report/stored/account.h"
 #include "report/stored/final_losses.h"
+#include "report/stored/latencies.h"
 #include "report/stored/model_use.h"
 #include "report/stored/work.h"
 
@@ -114,13 +114,34 @@ static Obstacle obstacle_of_values(const Samples *samples, const Finding *findin
 
 /* ---- leads ---- */
 
+/* True if the row with the smaller percentile delivers or completes significantly less, and loses its lead once a miss
+ * counts as never arriving. */
+static bool lead_comes_from_misses(const Samples *samples, const char *metric, RowId winner, RowId rival)
+{
+    const MetricName *declared = measure_find(metric);
+    int share = metric_text(declared, METRIC_HISTOGRAM) ? caveat_share(samples, metric) : -1;
+    if (share < 0)
+        return false;
+
+    RowPair rows = { .other = winner, .base = rival };
+    const char *ratio = samples_metric(samples, (guint)share);
+    Paired cases = row_pair_difference(samples, DIFFERENCE_OF_MEANS, rows, (guint)share).paired;
+    Finding fewer = finding_of_difference(samples, rows, ratio, cases);
+    if (cases.difference.value > 0 || !finding_is_significant(&fewer))
+        return false;
+    if (!times_are_stored(samples, metric))
+        return true;
+
+    Finding race = finding_of_difference(samples, rows, ratio, percentile_race(samples, metric, rows));
+    const Estimate *lead = &race.paired.difference;
+    return !(lead->value > 0 && (estimate_is_constant(lead) || finding_is_significant(&race)));
+}
+
 /* A smaller cost, interruption or percentile can have another cause than a better protocol. */
 static Obstacle obstacle_of_lead(const Samples *samples, const char *metric, RowId low, RowId high)
 {
     if (cost_omits_traffic(samples, low, metric))
         return OBSTACLE_OMITS_TRAFFIC;
-    if (lead_comes_from_few_cases(samples, metric, low, high))
-        return OBSTACLE_FEW_CASES;
     if (!is_interruption(metric))
         return lead_comes_from_misses(samples, metric, low, high) ? OBSTACLE_MISSES : OBSTACLE_NONE;
     if (lead_has_shorter_stream(samples, low, high))

@@ -10,10 +10,12 @@
 #include "report/stored/final_losses.h"
 #include "report/stored/headline.h"
 #include "report/interval/interruption_interval.h"
+#include "report/stored/percentiles.h"
 #include "report/stored/precision.h"
 #include "report/stored/row_facts.h"
 #include "report/stored/row_pair.h"
 #include "report/interval/validity.h"
+#include "scenario/own/time_metrics.h"
 
 typedef struct {
     guint variant, point, metric;
@@ -74,7 +76,7 @@ void samples_forget_estimates(Samples *samples)
 {
     g_clear_pointer(&samples->estimates, g_hash_table_unref);
     g_hash_table_remove_all(samples->extremes);
-    g_dataset_destroy(samples); /* the cache of latencies.c */
+    g_dataset_destroy(samples); /* the cache of times.c */
 }
 
 static CellEstimates cell_compute(const Samples *samples, guint variant, guint point, guint metric)
@@ -83,18 +85,23 @@ static CellEstimates cell_compute(const Samples *samples, guint variant, guint p
     g_autoptr(GArray) runs = samples_runs(samples, variant, point, metric);
     CellEstimates cell = { .trials = runs_trials(name, runs) };
     Exposure exposure = cell.trials > 0 ? samples_exposure(samples, variant, point, name) : (Exposure){ 0 };
+    if (time_metric_find(name)) /* a ratio can be exact although the times are random */
+        exposure.is_deterministic &= row_is_deterministic(samples, variant, point);
 
     cell.mean = runs_estimate(name, runs, false, &exposure, SAMPLES_CONFIDENCE);
     cell.pooled = runs_estimate(name, runs, true, &exposure, SAMPLES_CONFIDENCE);
+    RowId row = { variant, point };
+    if (percentile_is_pooled(samples, row, name))
+        cell.mean = cell.pooled = percentile_of_runs(samples, row, name, runs, cell.mean, SAMPLES_CONFIDENCE);
     cell.mean.few_runs = cell.pooled.few_runs = validity_of(samples, variant, point)->runs_needed > 0;
 
-    bool is_bound = row_bound(samples, (RowId){ variant, point }, name) != BOUND_NONE;
+    bool is_bound = row_bound(samples, row, name) != BOUND_NONE;
     cell.mean.cut = is_bound && cell.mean.count;
     cell.pooled.cut = is_bound && cell.pooled.count;
 
     if (is_interruption(name)) {
         Estimate ratio = samples_named(samples, variant, point, HEADLINE_OF_FAILURE);
-        double unseen_cost = interruption_unseen_cost(samples, (RowId){ variant, point }, ratio);
+        double unseen_cost = interruption_unseen_cost(samples, row, ratio);
         cell.mean = interruption_interval(cell.mean, unseen_cost);
     }
     return cell;
@@ -120,12 +127,16 @@ static bool needs_pooling(const char *metric, const CellEstimates *cell)
 }
 
 /* The value of a cell in those of its runs that a difference has used. */
-static Estimate value_in_runs(const char *metric, const CellEstimates *cell, const GArray *used, bool pooled)
+static Estimate value_in_runs(const Samples *samples, RowId row, guint metric, const GArray *used, bool pooled)
 {
+    const char *name = samples_metric(samples, metric);
+    const CellEstimates *cell = samples_cell(samples, row.variant, row.point, metric);
     Estimate all = pooled ? cell->pooled : cell->mean;
     if (!used->len || used->len == all.count)
         return all;
-    return runs_estimate(metric, used, pooled, NULL, SAMPLES_CONFIDENCE);
+
+    Estimate mean = runs_estimate(name, used, pooled, NULL, SAMPLES_CONFIDENCE);
+    return percentile_of_runs(samples, row, name, used, mean, SAMPLES_CONFIDENCE);
 }
 
 Paired row_pair_subtract(const Samples *samples, RowPair rows, const char *metric, GArray *runs, GArray *base,
@@ -149,7 +160,9 @@ static Difference difference_compute(const Samples *samples, EntryKey key)
     g_autoptr(GArray) runs = samples_runs(samples, key.variant, key.point, key.metric);
     g_autoptr(GArray) partners = samples_runs(samples, key.against, key.against_point, key.metric);
     RowPair rows = { { key.variant, key.point }, { key.against, key.against_point } };
-    Paired paired = row_pair_subtract(samples, rows, name, runs, partners, pooled);
+    bool are_percentiles = percentile_is_pooled(samples, rows.other, name) && percentile_is_pooled(samples, rows.base, name);
+    Paired paired = are_percentiles ? percentile_subtract(samples, rows, name, runs, partners)
+                                    : row_pair_subtract(samples, rows, name, runs, partners, pooled);
     if (pooled && isnan(paired.difference.value)) /* one variant has delivered nothing in the pairs */
         paired = runs_subtract(name, runs, partners, false, SAMPLES_CONFIDENCE);
 
@@ -161,7 +174,7 @@ static Difference difference_compute(const Samples *samples, EntryKey key)
         paired.difference.exact = true;
         paired.difference.low = paired.difference.high = paired.difference.value;
     }
-    return (Difference){ value_in_runs(name, other, runs, pooled), value_in_runs(name, base, partners, pooled),
+    return (Difference){ value_in_runs(samples, rows.other, key.metric, runs, pooled), value_in_runs(samples, rows.base, key.metric, partners, pooled),
                          paired };
 }
 

@@ -1,12 +1,10 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The share of the expected deliveries that arrive within a time, from the stored histogram of each run.
  *
- * `ratio` selects the deliveries: it is "delivery_ratio" or HEADLINE_OF_FAILURE, or WORK_COMPLETED for calls and messages.
- * A delivery counts at the lower end of its bucket, which is less than 1 % too early.  The histograms are read at the
- * first call. */
+ * `ratio` selects the deliveries: it is "delivery_ratio" or HEADLINE_OF_FAILURE, or WORK_COMPLETED for calls and messages. */
 #pragma once
 #include "core/units.h"
-#include "report/stored/row_pair.h"
+#include "report/stored/times.h"
 
 /* False if some run lacks the histogram.  Those from before 1.5.0 have none for HEADLINE_OF_FAILURE.  The other
  * functions need it to be true. */
@@ -26,18 +24,14 @@ GArray *latencies_within(const Samples *samples, const char *ratio, RowId row, S
 /* Subtracts these shares as row_pair_difference() subtracts a metric.  The limit is at most the smaller deadline. */
 Paired latencies_difference(const Samples *samples, const char *ratio, RowPair rows, SimTime limit);
 
-/* The time at which the mean of these shares reaches `share`; SIM_NEVER if it stays below. */
-SimTime latencies_time_to(const Samples *samples, const char *ratio, RowId row, double share);
+/* The time in ms within which this share of the expected cases of all runs arrives; infinite if too many are missing. */
+double latencies_time_to(const Samples *samples, const char *ratio, RowId row, double share);
 
 /* Subtracts the shares of two rows at the time when the first of them reaches `share`, or else at the end. */
 Paired latencies_race(const Samples *samples, const char *ratio, RowPair rows, double share);
 
-/* The nearest-rank quantile of the deliveries of all runs together; SIM_NEVER if there are none. */
+/* The quantile of the deliveries of all runs together; SIM_NEVER if there are none. */
 SimTime latencies_quantile(const Samples *samples, const char *ratio, RowId row, double share);
 
-/* The time in ns within which this share of the expected cases of one run arrives; infinite if too many are missing.
- * `cases` is the run's value of the ratio.  If it is that of a section, the time is an upper bound. */
-double latencies_percentile(const Samples *samples, const char *ratio, RowId row, const Sample *cases, double share);
-
-/* SIM_NEVER if the row has no deadline. */
-SimTime row_deadline(const Samples *samples, RowId row);
+/* Like latencies_race(), at the level and for the cases of a percentile whose times are stored. */
+Paired percentile_race(const Samples *samples, const char *metric, RowPair rows);

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "report/summary/blocks.h"
 
+#include "core/metric_text.h"
 #include "report/answer/answer.h"
 #include "report/format/layout.h"
 #include "report/stored/account.h"
@@ -49,10 +50,11 @@ void setup_add_to_document(Document *document, const Samples *samples)
 
 static void add_headings(Table *table, const SummaryColumn *column)
 {
+    const char *value = metric_text(measure_find(column->metric ? column->metric : ""), METRIC_HISTOGRAM) ? "value" : "mean";
     if (column->group)
         table_column(table, 'r', column->group, column->heading);
     else
-        table_column(table, column->is_text ? 'l' : 'r', column->heading, column->has_intervals ? "mean" : "");
+        table_column(table, column->is_text ? 'l' : 'r', column->heading, column->has_intervals ? value : "");
 
     if (column->has_intervals)
         table_column(table, 'l', column->group ? column->group : column->heading, INTERVAL_HEADING);

@@ -24,8 +24,7 @@ static InTimeUse need_of_pair(const Samples *samples, const Finding *finding)
         return IN_TIME_NOT_NEEDED;
 
     bool is_overloaded = obstacle == OBSTACLE_UNFINISHED && !finding->is_void;
-    bool has_false_lead = obstacle == OBSTACLE_MISSES || obstacle == OBSTACLE_FEW_CASES;
-    return has_false_lead || is_overloaded ? IN_TIME_BESIDE : IN_TIME_INSTEAD;
+    return obstacle == OBSTACLE_MISSES || is_overloaded ? IN_TIME_BESIDE : IN_TIME_INSTEAD;
 }
 
 InTimeUse differences_need_in_time(const Samples *samples, const ComparedQuantity *quantity, bool is_named)

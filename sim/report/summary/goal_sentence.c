@@ -11,6 +11,7 @@
 #include "report/judge/flaw.h"
 #include "report/judge/goal_rows.h"
 #include "report/judge/proof.h"
+#include "report/judge/time_goal.h"
 #include "report/stored/account.h"
 #include "report/stored/headline.h"
 #include "report/summary/cell_text.h"
@@ -173,17 +174,34 @@ static void append_restriction(const Sentence *sentence, const Stretch *stretch)
         append_coverage(sentence, stretch);
 }
 
-static double observed_at(const Stretch *stretch, const Expect *goal, guint index)
+static RowVerdict goal_verdict_at(const Stretch *stretch, const Expect *goal, guint index)
 {
-    return expectation_in_row(goal, stretch->out->study->samples, series_row(stretch->out->series, index))
-        .observed.value;
+    return expectation_in_row(goal, stretch->out->study->samples, series_row(stretch->out->series, index));
+}
+
+/* True if the rows miss a limit on a percentile, so that the share in time says by how much. */
+static bool names_share(const Sentence *sentence, const Stretch *stretch)
+{
+    const GoalRow *first = verdict_at(stretch, stretch->first);
+    return first->outcome == OUTCOME_MISSED && goal_counts_misses(goal_at(sentence, first->goal), sentence->samples);
+}
+
+static double distance_at(const Sentence *sentence, const Stretch *stretch, const Expect *goal, guint index)
+{
+    RowVerdict verdict = goal_verdict_at(stretch, goal, index);
+    return fabs(names_share(sentence, stretch) ? verdict.judged.value - verdict.goal.value
+                                               : verdict.observed.value - goal->value);
 }
 
 static char *value_at(const Sentence *sentence, const Stretch *stretch, guint goal, guint index)
 {
     const Expect *expect = goal_at(sentence, goal);
     RowId row = series_row(stretch->out->series, index);
-    double value = observed_at(stretch, expect, index);
+    RowVerdict verdict = goal_verdict_at(stretch, expect, index);
+    if (names_share(sentence, stretch))
+        return goal_share_text(expect, verdict.judged.value);
+
+    double value = verdict.observed.value;
     guint marks = cell_beside_goal(sentence->samples, row.variant, row.point, expect->metric).marks;
     g_autofree char *number = goal_value_text(expect, value, marks, sentence->scales[goal]);
     return isnan(value) ? g_steal_pointer(&number) : value_with_unit(number, sentence->scales[goal]);
@@ -199,8 +217,7 @@ static void append_closest_value(const Sentence *sentence, const Stretch *stretc
     for (guint i = stretch->first + 1; i < stretch->end; i++) {
         g_autofree char *own = value_at(sentence, stretch, goal, i);
         is_level &= g_str_equal(own, first);
-        if (fabs(observed_at(stretch, expect, i) - expect->value) <
-            fabs(observed_at(stretch, expect, closest) - expect->value))
+        if (distance_at(sentence, stretch, expect, i) < distance_at(sentence, stretch, expect, closest))
             closest = i;
     }
 
@@ -216,7 +233,7 @@ static void append_closest_value(const Sentence *sentence, const Stretch *stretc
 static void append_value(const Sentence *sentence, const Stretch *stretch, guint goal)
 {
     g_autofree char *name = metric_name(sentence->samples, goal_at(sentence, goal)->metric);
-    if (sentence->verdicts->len > 1)
+    if (sentence->verdicts->len > 1 && !names_share(sentence, stretch))
         g_string_append_printf(stretch->out->text, "%s ", name);
 
     bool begins_series = stretch->first == 0;
@@ -244,16 +261,18 @@ static void append_stretch(const Sentence *sentence, const Stretch *stretch)
         series_append_stretch(stretch->out, stretch->first, stretch->end);
     append_restriction(sentence, stretch);
 
+    const char *opening = names_share(sentence, stretch) ? ": " : " (";
     guint first = is_met(stretch) ? 0 : verdict_at(stretch, stretch->first)->goal;
     guint end = is_met(stretch) ? sentence->verdicts->len : first + 1;
     for (guint goal = first; goal < end; goal++) {
-        g_string_append(text, goal == first ? " (" : ", ");
+        g_string_append(text, goal == first ? opening : ", ");
         append_value(sentence, stretch, goal);
     }
 
     series_append_overload(stretch->out, stretch->first, stretch->end);
     series_append_remark(stretch->out, stretch->first, stretch->end, is_unproven, "not proven");
-    g_string_append_c(text, ')');
+    if (!names_share(sentence, stretch))
+        g_string_append_c(text, ')');
 }
 
 static char *series_text(const Sentence *sentence, const Study *study, const Series *series)

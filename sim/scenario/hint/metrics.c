@@ -15,6 +15,7 @@
 #include "scenario/hint/hint.h"
 #include "scenario/metrics.h"
 #include "scenario/own/own.h"
+#include "scenario/own/time_metrics.h"
 #include "scenario/quantity.h"
 #include "scenario/sweep.h"
 
@@ -201,6 +202,9 @@ static void search_sections(const char *word, const GPtrArray *names, GPtrArray 
 
 char *metric_hint(const char *word, const GPtrArray *names)
 {
+    if (time_metric_hint(word))
+        return g_strdup(time_metric_hint(word));
+
     g_autoptr(GPtrArray) meant = g_ptr_array_new();
     search_sections(word, names, meant);
     if (!meant->len)
@@ -216,6 +220,15 @@ char *metric_hint(const char *word, const GPtrArray *names)
     g_ptr_array_add(meant, NULL);
     g_autofree char *others = g_strjoinv(", ", (char **)meant->pdata + 1);
     return g_strdup_printf("; did you mean '%s'? (or %s)", (char *)meant->pdata[0], others);
+}
+
+const MetricName *metric_check_of_run(const Keys *keys, const char *key, const char *name)
+{
+    if (!time_metric_find(name))
+        return metric_check(keys, key, name);
+
+    keys_fault(keys, key, "'%s' is computed after the runs; name a metric that each run has, such as latency_p99_ms", name);
+    return NULL;
 }
 
 const MetricName *metric_check(const Keys *keys, const char *key, const char *name)

@@ -190,7 +190,7 @@ static void check_name(const Scenario *scenario, const Section *section)
 
 static void check_operand(const Scenario *scenario, const Keys *keys, const char *key, const char *name)
 {
-    if (!name || !*name || !metric_check(keys, key, name))
+    if (!name || !*name || !metric_check_of_run(keys, key, name))
         return;
 
     const DeclaredRatio *other = declared_of(name);

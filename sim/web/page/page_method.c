@@ -118,7 +118,7 @@ static void describe_runs(const Page *page, RunCount runs)
         say(passage, "All variants use the same seeds (common random numbers).");
     say(passage, "Tables give means over the runs, unless they say otherwise.");
     if (has_publications(page))
-        say(passage, "A percentile of the latency is computed for each run, and then averaged. A cost divides the "
+        say(passage, "A percentile of the latency covers the deliveries of all runs together. A cost divides the "
                      "messages or bytes of all runs, including any control messages, by the deliveries of all runs.");
 }
 

@@ -1,0 +1,98 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "report/judge/time_goal.h"
+
+#include <math.h>
+#include <string.h>
+
+#include "core/declared.h"
+#include "core/metric_text.h"
+#include "report/interval/interval.h"
+#include "report/judge/departures.h"
+#include "report/judge/expectation.h"
+#include "report/judge/survivor_bias.h"
+#include "report/stored/row_facts.h"
+#include "report/stored/times.h"
+#include "report/stored/work.h"
+#include "scenario/own/time_metrics.h"
+
+bool goal_limits_percentile(const Expect *goal)
+{
+    return (goal->op == EXPECT_LE || goal->op == EXPECT_LT) && !goal->against &&
+           metric_text(measure_find(goal->metric), METRIC_HISTOGRAM);
+}
+
+bool goal_counts_misses(const Expect *goal, const Samples *samples)
+{
+    return goal_limits_percentile(goal) && times_are_stored(samples, goal->metric);
+}
+
+Expect goal_as_share(const Expect *goal)
+{
+    Expect share = *goal;
+    if (!goal_limits_percentile(goal))
+        return share;
+
+    const MetricName *declared = measure_find(goal->metric);
+    const MetricCases *cases = metric_cases(declared);
+    g_autofree char *ratio = cases ? g_strconcat(cases->share, strchr(goal->metric, '['), NULL) : NULL;
+    share.metric = (char *)g_intern_string(ratio ? ratio : WORK_COMPLETED);
+    share.op = EXPECT_GE;
+    share.value = percentile_level(declared);
+    return share;
+}
+
+/* The longest time that is in time, in ms. */
+static double limit_of(const Expect *goal)
+{
+    return goal->op == EXPECT_LT ? goal->value - 1.0 / SIM_MS : goal->value;
+}
+
+GArray *goal_shares(const Expect *goal, const Samples *samples, RowId row)
+{
+    const RowTimes *times = times_of_row(samples, row, goal->metric);
+    const char *ratio = goal_as_share(goal).metric;
+    GArray *shares = times_within(times, limit_of(goal));
+
+    /* Without a ratio, only the whole row shows how many cases are missing. */
+    bool has_ratio = metric_cases(measure_find(goal->metric)) != NULL;
+    double coverage = has_ratio ? 1 : fmin(caveat_coverage(samples, row.variant, row.point, goal->metric), 1);
+
+    for (guint i = 0; i < shares->len; i++) {
+        Sample *run = &g_array_index(shares, Sample, i);
+        const Sample *cases = &g_array_index(times->cases, Sample, i);
+        run->denominator = has_ratio ? expected_without_departures(samples, row, ratio, cases)
+                                     : run->denominator / fmax(coverage, 1e-9);
+        run->value = run->denominator > 0 ? run->numerator / run->denominator : NAN;
+    }
+    return shares;
+}
+
+Exposure goal_share_exposure(const Expect *goal, const Samples *samples, RowId row)
+{
+    /* A ratio can be exact although the times are random. */
+    Exposure exposure = samples_exposure(samples, row.variant, row.point, goal_as_share(goal).metric);
+    exposure.is_deterministic &= row_is_deterministic(samples, row.variant, row.point);
+    return exposure;
+}
+
+MetricRow goal_share_of_result(const Expect *goal, const RunResult *result)
+{
+    const char *ratio = goal_as_share(goal).metric;
+    MetricRow share = result_any_metric(result, ratio);
+    if (!(share.value > 0))
+        return share;
+
+    share.denominator = share.numerator / run_share_without_departures(result, ratio);
+    share.numerator *= result_share_within(result, goal->metric, limit_of(goal));
+    share.value = share.numerator / share.denominator;
+    return share;
+}
+
+char *goal_share_text(const Expect *goal, double share)
+{
+    /* 98.97 % must not be printed as the 99 % that it misses. */
+    Expect minimum = goal_as_share(goal);
+    g_autofree char *percent = digits_format("%.12g", 100 * expectation_rounded(&minimum, share, 3));
+    g_autofree char *limit = digits_format("%.12g", goal->value);
+    return g_strdup_printf("%s %% arrive %s %s ms", percent, goal->op == EXPECT_LT ? "in less than" : "within", limit);
+}

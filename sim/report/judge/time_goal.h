@@ -1,0 +1,25 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* An upper limit on a percentile is a goal on a share: "p99 at most 400 ms" asks that 99 % of the expected deliveries,
+ * calls or messages arrive within 400 ms.  A miss never arrives, but misses by departure do not count. */
+#pragma once
+#include "report/stored/row_pair.h"
+#include "scenario/plan.h"
+#include "world/result.h"
+
+bool goal_limits_percentile(const Expect *goal);
+
+/* The same, if the results also have the histograms. */
+bool goal_counts_misses(const Expect *goal, const Samples *samples);
+
+/* Returns the minimum of the share, whose metric is the ratio of the cases; for other goals, a copy. */
+Expect goal_as_share(const Expect *goal);
+
+/* Returns a Sample for each run of the row, with its share in time.  Free the array. */
+GArray *goal_shares(const Expect *goal, const Samples *samples, RowId row);
+Exposure goal_share_exposure(const Expect *goal, const Samples *samples, RowId row);
+
+/* The share in time of a run with publications that is not stored. */
+MetricRow goal_share_of_result(const Expect *goal, const RunResult *result);
+
+/* Returns a text such as "90.4 % arrive within 400 ms".  Free it. */
+char *goal_share_text(const Expect *goal, double share);

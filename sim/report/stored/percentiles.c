@@ -1,0 +1,123 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "report/stored/percentiles.h"
+
+#include <math.h>
+
+#include "core/metric_text.h"
+#include "report/stored/estimator.h"
+#include "report/stored/times.h"
+#include "scenario/own/time_metrics.h"
+
+static const Sample *values_of(const Samples *samples, RowId row, const char *metric, guint *count)
+{
+    int index = metric_text(measure_find(metric), METRIC_HISTOGRAM) ? samples_find(samples->metrics, metric) : -1;
+    *count = 0;
+    return index < 0 ? NULL : samples_of(samples, row.variant, row.point, (guint)index, count);
+}
+
+static bool are_equal(const Sample *runs, guint count)
+{
+    for (guint i = 1; i < count; i++)
+        if (runs[i].value != runs[0].value)
+            return false;
+    return true;
+}
+
+static bool runs_agree(const GArray *runs)
+{
+    return are_equal((const Sample *)(void *)runs->data, runs->len);
+}
+
+bool percentile_is_pooled(const Samples *samples, RowId row, const char *metric)
+{
+    guint count;
+    (void)values_of(samples, row, metric, &count);
+    return count > 0 && times_are_stored(samples, metric) &&
+           pooled_times_count(times_of_row(samples, row, metric)->pool) > 0;
+}
+
+bool percentile_is_mean(const Samples *samples, RowId row, const char *metric)
+{
+    guint count;
+    const Sample *runs = values_of(samples, row, metric, &count);
+    return !are_equal(runs, count) && !percentile_is_pooled(samples, row, metric);
+}
+
+Estimate percentile_of_runs(const Samples *samples, RowId row, const char *metric, const GArray *runs, Estimate mean,
+                            double confidence)
+{
+    if (runs_agree(runs) || !percentile_is_pooled(samples, row, metric))
+        return mean;
+
+    g_autoptr(PooledTimes) pool = times_pool(times_of_row(samples, row, metric), runs);
+    pooled_times_estimate(pool, percentile_level(measure_find(metric)), confidence, &mean);
+    return mean;
+}
+
+/* ---- differences ---- */
+
+/* Returns the pooled percentile, and gives each run its contribution to it as its value. */
+static double linearize(const Samples *samples, RowId row, const char *metric, GArray *runs, double confidence)
+{
+    if (runs_agree(runs))
+        return g_array_index(runs, Sample, 0).value;
+
+    Estimate estimate = { 0 };
+    g_autoptr(PooledTimes) pool = times_pool(times_of_row(samples, row, metric), runs);
+    pooled_times_estimate(pool, percentile_level(measure_find(metric)), confidence, &estimate);
+
+    g_autofree double *contributions = pooled_times_contributions(pool, &estimate, confidence);
+    for (guint i = 0; i < runs->len; i++)
+        g_array_index(runs, Sample, i).value = contributions[i];
+    return estimate.value;
+}
+
+static GArray *shares_of_arrivals(const RowTimes *times, const GArray *runs, double limit)
+{
+    GArray *shares = g_array_copy((GArray *)runs);
+    for (guint i = 0; i < shares->len; i++) {
+        Sample *run = &g_array_index(shares, Sample, i);
+        const RunTimes *own = times_of_run(times, run->replication);
+        run->numerator = run_times_up_to_bucket(own, limit);
+        run->denominator = run_times_count(own);
+        run->value = run->numerator / run->denominator;
+    }
+    return shares;
+}
+
+/* A long tail on the far side makes the symmetric interval too wide to show a clear difference.  So the test compares
+ * the shares at the smaller percentile, as `compare` does for its times.  The interval yields where they disagree. */
+static void apply_test(Paired *paired, const Paired *shares, double confidence)
+{
+    Estimate *difference = &paired->difference;
+    const Estimate *lead = &shares->difference;
+    bool has_same_order = difference->value * lead->value < 0;
+    paired->p = has_same_order ? shares->p : 1;
+
+    double *near_end = difference->value > 0 ? &difference->low : &difference->high;
+    bool excludes_zero = *near_end * difference->value > 0;
+    if (excludes_zero != (paired->p < 1 - confidence))
+        *near_end = has_same_order ? difference->value * (lead->value > 0 ? lead->low : lead->high) / lead->value : 0;
+}
+
+Paired percentile_subtract(const Samples *samples, RowPair rows, const char *metric, GArray *runs, GArray *base)
+{
+    const double confidence = SAMPLES_CONFIDENCE;
+    Paired of_runs = row_pair_subtract(samples, rows, metric, runs, base, false);
+    if (runs_agree(runs) && runs_agree(base))
+        return of_runs;
+
+    g_autoptr(GArray) own = g_array_copy(runs);
+    g_autoptr(GArray) other = g_array_copy(base);
+    double own_time = linearize(samples, rows.other, metric, own, confidence);
+    double other_time = linearize(samples, rows.base, metric, other, confidence);
+    Paired paired = row_pair_subtract(samples, rows, metric, own, other, false);
+    paired.difference.value = own_time - other_time;
+
+    double earlier = fmin(own_time, other_time);
+    g_autoptr(GArray) own_shares = shares_of_arrivals(times_of_row(samples, rows.other, metric), runs, earlier);
+    g_autoptr(GArray) other_shares = shares_of_arrivals(times_of_row(samples, rows.base, metric), base, earlier);
+    Paired shares = row_pair_subtract(samples, rows, metric, own_shares, other_shares, true);
+    apply_test(&paired, &shares, confidence);
+    return paired;
+}

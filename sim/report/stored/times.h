@@ -1,0 +1,49 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The stored histograms of latencies and completion times.  All are read at the first call. */
+#pragma once
+#include "report/interval/pooled_times.h"
+#include "report/stored/row_pair.h"
+
+/* The times behind a percentile in one row. */
+typedef struct {
+    GArray *cases;        /* a Sample for each run: the ratio that counts its cases, or else the percentile itself */
+    GPtrArray *runs;      /* the RunTimes of these runs; NULL for a run without arrivals */
+    PooledTimes *pool;    /* NULL if some run lacks its histogram, as in the results of an earlier release */
+    double deadline;      /* ms */
+    bool has_other_cases; /* some histogram counts more or fewer cases than the ratio */
+} RowTimes;
+
+/* `metric` has METRIC_HISTOGRAM, and may name a part.  The result lives until metrics are added. */
+const RowTimes *times_of_row(const Samples *samples, RowId row, const char *metric);
+
+/* True if the metric has METRIC_HISTOGRAM, and all rows have their histograms. */
+bool times_are_stored(const Samples *samples, const char *metric);
+
+/* Returns NULL if the run has no arrivals. */
+const RunTimes *times_of_run(const RowTimes *times, uint32_t replication);
+
+/* Pools some runs (Sample) of the row. */
+PooledTimes *times_pool(const RowTimes *times, const GArray *runs);
+
+/* Returns a Sample for each run: the share of its expected cases that arrive within `limit` ms.  If no ratio counts the
+ * cases, it is the share of the arrivals.  Free the array. */
+GArray *times_within(const RowTimes *times, double limit);
+
+/* Adds percentile() or within() to the metrics, if the histograms give it a value.  Ignores other names. */
+void times_add_metric(Samples *samples, const char *name);
+
+/* The same for all that the scenario names. */
+void times_add_named_metrics(Samples *samples);
+
+void times_unload(Samples *samples);
+
+/* SIM_NEVER if the row has no deadline. */
+SimTime row_deadline(const Samples *samples, RowId row);
+
+/* ---- a run that is not stored ---- */
+
+/* Like result_metric_row(), but also computes percentile() and within().  Without a value, all numbers are NaN. */
+MetricRow result_any_metric(const RunResult *result, const char *name);
+
+/* The share of the arrivals behind a percentile that take at most `limit` ms; 0 if there are none. */
+double result_share_within(const RunResult *result, const char *percentile, double limit);
