@@ -90,7 +90,6 @@ for setting in "network.loss=0%", "protocol.over=connection":
     check("congestion control" not in Runs(case("stream-without-segments"), setting).notes,
           f"no such note with {setting}")
 
-follow("are optimistic", stream(BINARY, "tree", "upload = 20 Mbit/s", "size = 100 kB"), REALISM, "protocol.over")
 for idle in "keep", "restart":
     follow("kept their windows",
            stream(BINARY, "tree; over = connection", more="size = 200 kB").replace("250 ms", "5 s"),

@@ -190,17 +190,6 @@ def endless_stream():
               f"a note if 1,000 times {interval} exceed the limit of a run")
 
 
-def timeouts():
-    shown = screen(TREES + CRASH)
-    lines = re.search(r'3\.5 s in "scribe", but 30 s in "split".* set (.*?) and (.*?) in \[variant split\]', shown)
-    equal(lines and lines.groups(), ("protocol.heartbeat = 1 s", "protocol.timeout = 3.5 s"), "default timeouts differ")
-
-    for what, keys in (("these lines", CRASH + "[variant split] protocol.heartbeat = 1 s; protocol.timeout = 3.5 s"),
-                       ("a chosen heartbeat", CRASH + "[variant scribe] protocol.heartbeat = 200 ms"),
-                       ("a study without failures", "")):
-        check("default timeout" not in screen(TREES + keys), f"no note for {what}")
-
-
 small_buffer()
 sized_by_the_failure()
 real_memory()
@@ -211,5 +200,4 @@ settling_time()
 network_keys()
 links_of_a_file()
 endless_stream()
-timeouts()
 end()

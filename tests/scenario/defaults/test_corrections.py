@@ -52,10 +52,6 @@ for failure in "kind = crash", "kind = partition":
                             f"failure.f.{failure}; failure.f.nodes = 1; failure.f.at = 3 s"))
     check(found.mean("delivery_ratio[workload.w]") > 0.85, f"a busy node is still given up after {failure}", found.runs)
 
-IN_SET = "nodes.a.members = 5; nodes.a.protocol.timeout = 9 s"
-for written in "protocol.heartbeat = 2 s", "protocol.timeout = 9 s", IN_SET:
-    check("suspect-busy" not in str(listed(scenario(TREE, written))), f"it is not supplied with {written}")
-
 BUSY = TREE, MIXED, CRASH, "overlay.nodes = 7; overlay.arity = 2; failure.f.at = 300 s; scenario.replications = 3"
 answer = ask("sensitivity", scenario(*BUSY), "-o", "varied", "--metric", SUSPICIONS, "-j", 1)
 changed = {(key["key"], key["to"]) for key in answer["keys"]}

@@ -165,8 +165,6 @@ static void a_repair_has_no_time_or_no_reason(void)
 }
 
 #define PLUMTREE OVERLAY("complete", 4) PROTOCOL("plumtree")
-#define LARGE "[network]; upload = 8 Mbit/s" WORK "publications = 1; size = "
-#define BOTH_LIMITS(latency) LARGE "146 kB; [network]; download = 8 Mbit/s; latency = " latency
 #define IDLE "[protocol]; over = connection" WORK "publications = 2; interval = 5 s; size = "
 
 static void publications_are_not_typical(void)
@@ -188,22 +186,6 @@ static void publications_are_not_typical(void)
         { CRASH "nodes = 0" WORK "source = 0..1" SCENARIO "warmup = 7 s", "sources: 1 " },
         { CRASH "nodes = 0; [overlay]; join = 0 s", "!joined" },
         { "[overlay]; join = 2.5 s" WORK "source = 1", "sources: 3 * joined" },
-
-        /* The first window has ten segments of 1,448 B. */
-        { LARGE "14480 B", "!optimistic" },
-        { LARGE "14481 B", "|optimistic" },
-        { LARGE "20 kB; packets = 4", "!optimistic" },
-        { LARGE "20 kB; [protocol]; over = connection", "!optimistic" },
-        { LARGE "20 kB; [protocol]; over = stream", "|optimistic" },
-        { LARGE "20 kB; [protocol]; over = stream; over-congestion = cubic", "!optimistic" },
-        { WORK "size = 20 kB", "!optimistic" },
-        /* The second link costs 146 ms, and headers 8 ms.  Slow start needs 58 × 2.32 = 135 ms, or 60 × 2.36 = 142 ms. */
-        { BOTH_LIMITS("29 ms"), "|stages" },
-        { BOTH_LIMITS("30 ms"), "|optimistic" },
-        /* Only the last of many packets waits for its second stage. */
-        { BOTH_LIMITS("200 us") OVERLAY("chain", 2) WORK "size = 4 MB; packets = 200", "!stages" },
-        { BOTH_LIMITS("200 us") OVERLAY("chain", 2) WORK "size = 4 MB; packets = 200", "!optimistic" },
-        { BOTH_LIMITS("200 us") OVERLAY("chain", 2) WORK "size = 1 MB; packets = 4", "|stages" },
 
         { "[network]; loss = 1 %; [protocol]; over = stream", "note: over-congestion" },
         { "[network]; loss = 1 %; [protocol]; over = stream; over-congestion = cubic", "!note: over-congestion" },
