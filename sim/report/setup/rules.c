@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The rules under which rows compete, and which can differ although no key says so: the transport, and whether a
  * restarted node catches up. */
+#include "core/defaults.h"
 #include "report/format/layout.h"
 #include "report/setup/setup_private.h"
 #include "report/stored/model_use.h"
@@ -75,6 +76,18 @@ static bool has_supplied_connections(const Description *setup, guint i)
     return over && over->layer == LAYER_SUPPLIED && g_str_equal(over->value, "connection");
 }
 
+/* A reader would expect these to travel over connections. */
+static bool has_large_packets(const Description *setup)
+{
+    for (guint i = 0; i < setup->rows->len; i++) {
+        const RowId *row = description_row(setup, i);
+        double bytes = samples_value(setup->samples, row->variant, row->point, "payload_bytes");
+        if (bytes > LARGE_PACKET * samples_value(setup->samples, row->variant, row->point, "payload_messages"))
+            return true;
+    }
+    return false;
+}
+
 char *transport_text(const Description *setup, guint place)
 {
     if (sweep_find(setup->samples, "protocol.over") >= 0 && description_values(setup, "protocol", "over").varies)
@@ -87,7 +100,7 @@ char *transport_text(const Description *setup, guint place)
         const Entry *over = settings_entry(settings, "protocol", "over");
         bool is_own_key = over && over->layer == LAYER_VARIANT;
         bool is_only_transport = setup->transports == BY_DATAGRAMS;
-        bool is_needless = !description_values(setup, "protocol", "over").text;
+        bool is_needless = !description_values(setup, "protocol", "over").text && !has_large_packets(setup);
         return (is_only_transport && !is_needless) || is_own_key ? g_strdup("over datagrams") : NULL;
     }
 

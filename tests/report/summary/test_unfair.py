@@ -7,9 +7,6 @@ from lab import HERE, banyan, check, end, equal, query, write
 
 PARTITION = ("[overlay] kind = star; [protocol] kind = tree; recover = yes; buffer = 8; "
              "[workload w] publications = 40; interval = 100 ms; [failure f] kind = partition; nodes = 2; ")
-TREES = ("[overlay] kind = pastry; nodes = 8; [protocol] kind = scribe; [workload w] publications = 2; "
-         "[variant scribe]; [variant split] protocol.kind = splitstream; protocol.stripes = 2; ")
-CRASH = "[failure f] kind = crash; nodes = 3; at = 0.5 s; "
 MESH = ("[overlay] kind = ring; nodes = 6; [workload w] publications = 1; "
         "[variant mesh] protocol.kind = gossipsub; [variant mine] protocol.kind = hold; ")
 PLUGIN = "--plugin", f"{HERE}/claims/held.py"

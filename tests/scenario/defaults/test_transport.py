@@ -66,6 +66,7 @@ SIZES = "[sweep]\nworkload.w.size = 1 kB, 1 MB"
 equal(values(study("publications = 1", SIZES), "connection_share"), [1, 1], "one large row gives connections to all")
 CODED = "[variant whole]\n[variant coded]\nworkload.w.packets = 6\nworkload.w.needed = 4"
 equal(latencies(LARGE, CODED), [ONE_WAY_MS] * 2, "one redundant row gives datagrams to all")
+check("over datagrams" in screen("study.ini"), "and the set-up says so")
 
 for protocol in ("kind = flood", "kind = flood\nover = auto"):
     shown = screen(study(LARGE, protocol=protocol))
