@@ -33,7 +33,8 @@ static void check_links(Making *making, NetworkSettings *network)
                                                  scenario_node_number(making->scenario, link->b));
         if (nodes && link->b >= nodes)
             faults_add(making->faults, link->line, title, NULL, "unknown node %u; use 0 to %u", link->b, nodes - 1);
-        for (uint32_t j = 0; j < i; j++)
+        bool is_read = link->a != link->b; /* else its name has an error already */
+        for (uint32_t j = 0; is_read && j < i; j++)
             if (network->links[j].a == link->a && network->links[j].b == link->b)
                 faults_add(making->faults, link->line, title, NULL,
                            "line %d already describes the link between these nodes; remove one "

@@ -72,7 +72,9 @@ for name, column in (("baltic.net", "weight"), ("baltic.brite", "bandwidth"), ("
     banyan("topology", path, "-o", f"{name}.graphml")
     graph = nx.convert_node_labels_to_integers(nx.read_graphml(f"{name}.graphml").to_undirected())
     sections = "".join(f"[link {a}-{b}] bandwidth = {value} kbit/s; " for a, b, value in graph.edges(data=column))
-    equal(results(on(path, f"link-bandwidth = link({column}, kbit/s)")), results(on(path, sections)), name)
+    counted = "; [overlay] numbers = position"
+    equal(results(on(path, f"link-bandwidth = link({column}, kbit/s){counted}")), results(on(path, sections + counted)),
+          name)
 
 
 def weighted(last):
