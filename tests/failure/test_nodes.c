@@ -18,7 +18,7 @@ static void an_attack_crashes_the_root_first(void)
                                                                   "every = 1 s\nspare = none");
     assert_events(all, "down 0 1, down 1 2, down 2 3, down 3 4, down 4 5, down 5 6");
     /* 2 of 14 */
-    g_autoptr(RunResult) spared = failing(KARY, "kind = attack\nby = root\nbudget = 14 %\nspare = source");
+    g_autoptr(RunResult) spared = failing(KARY, "kind = attack\nby = root\nfraction = 14 %\nspare = source");
     g_assert_cmpuint(count_events(spared, "down"), ==, 2);
     g_assert_cmpfloat(metric_value(spared, "deliveries"), ==, 0);
     g_assert_cmpfloat_with_epsilon(metric_value(spared, "failure_f_fallen"), 1. / 7, 1e-12);
@@ -67,7 +67,6 @@ static void an_adaptive_attack_recomputes_degrees(void)
     g_autofree char *events = events_text(adaptive);
     g_assert_nonnull(strstr(events, "down 4 "));            /* it still has 2 links */
     assert_fault("kind = attack", "number of nodes missing; set 'fraction' or 'count'");
-    assert_fault("kind = attack\nbudget = 1 %\ncount = 1", "count: conflicts with 'budget'");
     assert_fault("kind = attack\ncount = 1\nadaptive = yes\nby = root", "adaptive: only supported if 'by' is degree");
 }
 

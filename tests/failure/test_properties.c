@@ -6,8 +6,8 @@
 
 /* An example of each kind that is active during the run. */
 static const struct { const char *kind, *rest; } examples[] = {
-    { "arrivals", "rate = 5 /s\nsession = exponential(5 s)" },
-    { "attack", "by = betweenness\nbudget = 10 %\nat = 3 s\nevery = 100 ms\nrecover-after = exponential(2 s)" },
+    { "arrivals", "rate = 5 /s\nsession = exponential(5 s)\nspare = none" },
+    { "attack", "by = betweenness\nfraction = 10 %\nat = 3 s\nevery = 100 ms\nrecover-after = exponential(2 s)" },
     { "churn", "session = exponential(6 s)\ndowntime = lognormal(2 s, 1)\ngraceful = 50 %" },
     { "correlated", "interval = 20 s\ncommon = 50 %\nhit = 30 %\ndowntime = exponential(2 s)" },
     { "crash", "fraction = 20 %\nat = uniform(0 s, 9 s)\nrecover-after = 3 s" },

@@ -4,7 +4,7 @@
 
 /* Publications are made from 0 s to 9 s, the last one arrives at 9.03 s, and the run ends at 19 s. */
 static const char chain[] = "[network]\nlatency = 10 ms\n[overlay]\nkind = chain\nnodes = 4\n"
-                            "[protocol]\nkind = flood\n[workload w]\nkind = publish\n";
+                            "[protocol]\nkind = flood\n[workload w]\nkind = publish\npublications = 10\n";
 
 typedef struct {
     const char *changes; /* lines with semicolons between them; the last value of a key counts */
@@ -132,7 +132,7 @@ static void a_link_is_unused_or_not_given(void)
 
 #define REPAIR PROTOCOL("tree") "repair = root; heartbeat = 1 s; timeout = 3 s;"
 #define UNDETECTED REPAIR CRASH "nodes = 1; at = 6.5 s" SCENARIO "drain = 0.1 s; [protocol]; timeout = "
-#define QUEUES REPAIR "[network]; upload = 8 kbit/s" WORK "size = 9 kB"
+#define QUEUES REPAIR "suspect-busy = yes; [network]; upload = 8 kbit/s" WORK "size = 9 kB"
 
 static void a_repair_has_no_time_or_no_reason(void)
 {

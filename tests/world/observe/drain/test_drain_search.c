@@ -26,7 +26,7 @@ typedef struct {
     uint32_t failing;   /* the try that has an error, from 1 */
     uint64_t early;     /* events in the warm-up */
     FirstTry first;
-    bool has_defaults_2, has_trace, has_end_remark;
+    bool has_trace, has_end_remark;
 } Row;
 
 static struct {
@@ -88,7 +88,7 @@ static void check(const Row *rows, size_t count)
         script.drains = drains;
         script.most_events = script.tries = 0;
 
-        Scenario scenario = { .settings = { .drain = 40 * SIM_S, .defaults = row->has_defaults_2 ? 1 : 2 } };
+        Scenario scenario = { .settings = { .drain = 40 * SIM_S } };
         Recording recording = { .trace = row->has_trace ? "trace" : NULL };
         g_autoptr(GError) error = NULL;
         g_autoptr(RunResult) result = auto_drain_run(invented_try, &scenario, 1, &recording, &error);
@@ -113,7 +113,6 @@ static void the_drain_doubles_while_publications_spread(void)
         { "40 80", 40, .reports = { { .left = { .expected_bytes = 1000, .under_way.bytes = 11 } } } },
         { "40 160", 40, .reports = { { IN_FLIGHT, WAITS(160) } } },
         { "40 640", 40, .reports = { { IN_FLIGHT, WAITS(1000) } } },
-        { "40 80", 40, { { IN_FLIGHT, WAITS(1000) } }, .has_defaults_2 = true },
         { "40", 40, .remark = REMARK_END, .has_end_remark = true },
         { "40 80", 40, { { IN_FLIGHT } }, .has_end_remark = true },
         { "40", 40, .has_trace = true },
