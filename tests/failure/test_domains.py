@@ -140,8 +140,8 @@ tells(2, TRACE + "mapping = by-name", "mapping", "conflicts with 'mapping'")
 tells(0, f"{TABLE}{CRASH}{RACKS}count = 7", "count", "only 6 racks")
 tells(0, f"{TABLE}{CRASH}{RACKS}nodes = place(west); count = 3", "count", "only 2 racks")
 write("islands.edges", "0 1\n1 2\n2 3\n" + "".join(f"{v} {v + 1}\n" for v in range(4, 40000, 2)))
-tells(0, f"[overlay] kind = file; path = islands.edges; disconnected = largest; numbers = position; {CRASH}domains = 2; "
-      "nodes = 2..39999; count = 2", "count", "only 1 block")
+tells(0, f"[overlay] kind = file; path = islands.edges; disconnected = largest; numbers = position; "
+      f"{CRASH}domains = 2; nodes = 2..39999; count = 2", "count", "only 1 block")
 tells(0, f"{TABLE}{CRASH}{RACKS}nodes = 1, 2", "domains", "no effect")
 tells(2, f"{TABLE}{CRASH}nodes = place(wets)", "nodes", "'wets'", "'west'")
 tells(2, f"{TABLE}{CRASH}nodes = west", "nodes", "write place(west)")

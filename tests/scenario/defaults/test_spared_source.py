@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A random choice of nodes skips the source.  In a star, each leaf that is hit costs its own deliveries and no others."""
+"""A random choice of nodes skips the source.  In a star, each leaf that is hit costs only its own deliveries."""
 from by_hand import expect, metrics, scenario
 from lab import banyan, check, end, equal, near, run
 
@@ -19,7 +19,8 @@ def failures():
                  "[failure f] kind = crash; nodes = random(2)",
                  "[failure f] kind = partition; fraction = 50 %"):
         expect(keys, STAR + keys, delivery_ratio_all=0.5)
-    expect("a pause", STAR + "[failure f] kind = pause; count = 2; until = 2 s", latency_mean_ms=(2 * 10 + 2 * 1000) / 4)
+    expect("a pause", STAR + "[failure f] kind = pause; count = 2; until = 2 s",
+           latency_mean_ms=(2 * 10 + 2 * 1000) / 4)
     for kind in "slow; factor = 3", "spike; factor = 3":
         expect(kind, STAR + f"[failure f] kind = {kind}; count = 2", latency_mean_ms=(2 * 10 + 2 * 30) / 4)
     expect("shocks", STAR + "[failure f] kind = correlated; interval = 1 ms; downtime = 1 h", publications_skipped=0)

@@ -75,14 +75,14 @@ def rates():
 
 
 def overload():
-    # The source needs 2 s for each publication, so number i waits for i seconds, and the last arrives 31 s after it is made.
+    # The source needs 2 s for each publication, so number i waits for i seconds.
     pair = "[overlay] nodes = 2; [network] upload = 4 kbit/s; latency = 0 ms; [workload w] publications = 30; "
     found = dict(run(scenario(pair), "-j", 1)("SELECT name, value FROM metric"))
     upload = found["latency_max_ms"] / 30 + 29000 / 30
     check(2000 <= upload < 2200, "the queue empties; a header adds to each upload", upload)
     near(found["latency_mean_ms"], upload + 14.5 * (upload - 1000), "all waits count", relative=1e-3)
     equal((found["delivery_ratio"], found["overloaded_nodes"]), (1, 1), "nothing is missed, and the overload is found")
-    equal(query("out")("SELECT topic FROM remark"), [("note: overload",)], "it gets a note, and no warning about the end")
+    equal(query("out")("SELECT topic FROM remark"), [("note: overload",)], "no warning about the end")
     expect("a written drain ends the run", pair + "[scenario] drain = 10 s", deliveries=39000 // upload)
 
 
