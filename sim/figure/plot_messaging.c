@@ -28,7 +28,6 @@ void plot_choice_completed(GPtrArray *requests, Samples *samples)
         return;
 
     PlotAsk *ask = plot_choice_add(requests, PLOT_COMPLETED_OVER_TIME, plot_time, WORK_RATE, "time");
-    ask->by_name = true;
     ask->optional = true;
     ask->unlisted = !failure_meets_work(samples);
 }
@@ -43,7 +42,7 @@ int plot_series_values(Samples *samples, const char *series)
     return query_next(samples, row) ? sqlite3_column_int(row, 0) : 0;
 }
 
-void plot_choice_waiting_calls(GPtrArray *requests, Samples *samples)
+void plot_choice_waiting_calls(GPtrArray *requests, Samples *samples, bool is_listed)
 {
     bool has_line = plot_series_values(samples, CALLS_AT_SERVERS) > 1;
     int values = plot_series_values(samples, PLOT_OPEN_CALLS);
@@ -52,7 +51,7 @@ void plot_choice_waiting_calls(GPtrArray *requests, Samples *samples)
 
     PlotAsk *ask = plot_choice_add(requests, PLOT_WAITING_OVER_TIME, plot_time, PLOT_OPEN_CALLS, "time");
     ask->optional = true;
-    ask->unlisted = !has_line && values <= PLOT_STEADY_VALUES;
+    ask->unlisted = !is_listed || (!has_line && values <= PLOT_STEADY_VALUES);
     if (!has_line)
         return;
 
@@ -97,7 +96,6 @@ void plot_choice_subscribers(GPtrArray *requests, Samples *samples)
     PlotAsk *ask = key < 0 ? plot_choice_add(requests, name, plot_sections, ACCOUNT_PROCESSED, "variant")
                            : plot_choice_add(requests, name, plot_sweep, list, sweep_key(samples, (guint)key)->key);
     ask->y_axis.label = key < 0 ? NULL : "messages processed";
-    ask->by_name = true;
     ask->optional = true;
 }
 

@@ -14,7 +14,7 @@ int plot_series_values(Samples *samples, const char *series);
 
 /* Adds the figure of the open calls if they change, with those that wait at the servers.  Call it after
  * plot_choice_list(). */
-void plot_choice_waiting_calls(GPtrArray *requests, Samples *samples);
+void plot_choice_waiting_calls(GPtrArray *requests, Samples *samples, bool is_listed);
 
 /* Adds the completed calls or messages per second, if the runs have this series and no request has the name.  The figure
  * is listed only if a failure begins or ends during the work. */

@@ -43,7 +43,6 @@ typedef struct {
     GArray *extremes;           /* a PlotExtreme for each curve over time that shows damage */
     char *svg;                  /* the complete figure, if it was drawn without gnuplot; else NULL */
     bool is_map;                /* it shows the nodes and links of an overlay */
-    bool is_plain_map;          /* it is sparse, without added links; the lists for programs have no other default map */
     bool shows_misses;          /* it has the logarithmic axis of misses */
     bool has_formulas;          /* it has an axis for the key `formula` */
     int looks;                  /* number of calls of frame_look() */

@@ -69,7 +69,6 @@ void plot_choice_states(GPtrArray *requests, const Samples *samples)
     ask->bars = true;
     ask->marks = "no";
     ask->width = PLOT_TWO_COLUMNS;
-    ask->by_name = true;
 
     g_autoptr(GPtrArray) states = account_states(samples);
     ask->unlisted = states->len == 1; /* all bars are equal */

@@ -46,7 +46,6 @@ void plot_choice_interruption(GPtrArray *requests, Samples *samples, bool is_lis
 
     PlotAsk *ask = plot_choice_add(requests, "interruption", plot_interruption, HEADLINE_INTERRUPTION, "time");
     ask->width = PLOT_TWO_COLUMNS;
-    ask->by_name = true;
     ask->optional = true;
     ask->unlisted = !is_listed || plot_metric_extent(samples, HEADLINE_INTERRUPTION).most == 0;
 }

@@ -5,7 +5,7 @@ from __future__ import annotations
 import os
 from typing import Any, List, Sequence
 
-from .results import Error, _absolute, _connect, call
+from .results import Error, _absolute, call
 
 
 class Figure:
@@ -82,21 +82,6 @@ def _draw(results: Sequence[str], directory: str, ending: str) -> tuple[str, str
     return done.stdout, done.stderr
 
 
-def _asks_for_summary(results: str) -> bool:
-    """Return whether the stored scenario has a section [plot summary]."""
-    import contextlib
-    import pathlib
-    import re
-    import sqlite3
-    path = pathlib.Path(results)
-    try:
-        with contextlib.closing(_connect(path if path.is_file() else path / "results.db")) as database:
-            text = "".join(row[0] for row in database.execute("SELECT value FROM meta WHERE key = 'scenario'"))
-    except sqlite3.DatabaseError:       # `plot` also accepts the scenario file
-        text = path.read_text("utf-8", "replace") if path.is_file() else ""
-    return re.search(r"^\s*\[\s*plot\s+summary\s*\]", text, re.M | re.I) is not None
-
-
 def figures(directory: str | os.PathLike[str] | Sequence[str | os.PathLike[str]]) -> Figures:
     """Draw the figures of stored results, such as those of run(…, output=directory), or of a list of scenario files.
 
@@ -119,15 +104,12 @@ def figures(directory: str | os.PathLike[str] | Sequence[str | os.PathLike[str]]
             caption = path.with_suffix(".caption.md")
             text = caption.read_text("utf-8") if caption.exists() else ""
             figure = Figure(path.stem, path.read_text("utf-8"), text, [_absolute(one) for one in paths])
-            if str(path) in listed:
-                found.append(figure)
-            elif path.with_suffix(".by-name").exists():
+            if path.with_suffix(".by-name").exists():   # so that `a, b = figures(…)` gets those of the [plot] sections
                 found._unlisted += (figure,)
+            elif str(path) in listed:
+                found.append(figure)
             else:
                 found._appended += (figure,)
 
-    # With [plot] sections the list has exactly their figures, so that `a, b = figures(…)` works.
-    if len(found) > 1 and found[-1].name == "summary" and not any(_asks_for_summary(_absolute(one)) for one in paths):
-        found._unlisted += (found.pop(),)
     found.extend(found._appended)
     return found

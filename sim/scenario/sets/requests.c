@@ -44,7 +44,7 @@ static void check_distribution(const Plan *plan, const Section *section, const E
                "'%s' is a result per node; add nodes = yes to [record]%s", inner, metric_find(inner) ? of_runs : "");
 }
 
-/* Checks `sets` as the role of a figure.  Along a sweep, only `plot` says that there are none, as in 0.4.0. */
+/* Checks `sets` as the role of a figure.  Along a sweep, only `plot` says that there are none. */
 static void check_role(const Plan *plan, const Section *section, const Entry *entry, Faults *faults)
 {
     bool is_role = strcmp(entry->key, "panels") == 0 || (strcmp(entry->key, "curves") == 0 && !plan->axis_count);
