@@ -67,9 +67,10 @@ static bool add_first_copies(Picture *picture)
     return picture->links->len > known;
 }
 
-bool plot_picture_add_new_links(Picture *picture)
+void plot_picture_add_new_links(Picture *picture)
 {
-    return picture->links->len && !picture->live && add_first_copies(picture);
+    if (picture->links->len && !picture->live)
+        add_first_copies(picture);
 }
 
 void plot_picture_add_paths(Picture *picture)

@@ -81,8 +81,8 @@ Picture *plot_picture_typical(Samples *samples, const gint64 *runs, guint count)
  * NULL. */
 Picture *plot_picture_read(Samples *samples, gint64 run, const Picture *like);
 
-/* Adds the links that carried a first copy, but that a static overlay lacks.  Returns true if there are any. */
-bool plot_picture_add_new_links(Picture *picture);
+/* Adds the links that carried a first copy, but that a static overlay lacks. */
+void plot_picture_add_new_links(Picture *picture);
 
 /* A complete overlay has no stored links.  Gives it those that carried a first copy. */
 void plot_picture_add_paths(Picture *picture);

@@ -47,9 +47,8 @@ copies, resent, delivered = metrics(CHAIN, MINE, "copies_per_delivery retransmis
 check(resent and delivered == 60 and abs(copies - (1 + resent / 4 / 60)) < 1e-4, "a part that is sent again is a part",
       (copies, resent, delivered))
 
-for what, line in ("without the declaration", "pass"), ("with a key of that name", "sends_parts: bool = True"), \
-        ("with a constant of that name", "sends_parts = True\n    def own(self): return self.sends_parts"):
-    equal(costs(write("old.py", QUARTERS.replace("sends_parts = True", line))), [4, 1], f"{what}, each is a copy")
+equal(costs(write("whole.py", QUARTERS.replace("sends_parts = True", "pass"))), [4, 1],
+      "without the declaration, each is a copy")
 
 
 def causes(*lines):

@@ -41,9 +41,9 @@ GLIB = subprocess.check_output(["pkg-config", "--cflags", "glib-2.0"], text=True
 subprocess.run([os.environ.get("CC", "cc"), "-shared", "-fPIC", f"-I{HERE}/../../../sim", *GLIB, "clock.c", "-o",
                 "clock.so"], check=True)
 
-STAR = ("[scenario]\ndefaults = 3\nreplications = 1\n[network]\nlatency = 250 ms\n[overlay]\nkind = star\nnodes = 3\n"
+STAR = ("[scenario]\nreplications = 1\n[network]\nlatency = 250 ms\n[overlay]\nkind = star\nnodes = 3\n"
         "[protocol]\nkind = clock\n[workload w]\nkind = publish\npublications = 1\nstart = 2 s\n")
-RIVALS = ("[scenario]\ndefaults = 3\nreplications = 2\n[network]\nlatency = uniform(10 ms, 100 ms)\n[overlay]\nnodes = 40\n"
+RIVALS = ("[scenario]\nreplications = 2\n[network]\nlatency = uniform(10 ms, 100 ms)\n[overlay]\nnodes = 40\n"
           "[workload w]\nkind = publish\n[failure f]\nkind = crash\nfraction = 20 %\nat = 3 s\n"
           "[variant gossip]\noverlay.kind = cyclon\nprotocol.kind = gossip\n"
           "[variant tree]\noverlay.kind = kary-tree\noverlay.arity = 3\nprotocol.kind = tree\n"
