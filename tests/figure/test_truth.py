@@ -21,14 +21,14 @@ import tap
 
 BANYAN = os.path.abspath(os.environ.get("BANYAN", "./banyan"))
 FILES = {
-    "nodes-reached": "delivery_ratio", "messages-per-node-reached": "all_messages_per_delivery",
+    "nodes-reached": "delivery_ratio", "all-messages-per-delivery": "all_messages_per_delivery",
     "latency-p99": "latency_p99_ms", "control-messages-per-node-per-second": "control_per_node_s",
-    "publications-that-reached-every-node": "atomic_ratio", "time-to-recover": "interruption_ms", "messages": "messages",
+    "publications-that-reached-every-node-that-stayed": "atomic_ratio", "time-to-recover": "interruption_ms", "messages": "messages",
     "copies-per-node-reached": "messages_per_delivery", "hops": "hops_mean",
     "time-to-detect-a-crash": "detection_ms", "false-suspicions": "false_suspicions",
     "bytes-sent-per-byte-delivered": "bytes_per_byte", "latency-p50": "latency_p50_ms",
 }
-# A released file name can show another metric if a failure begins in mid-stream.  The title of its axis says so.
+# A file name can show another metric if a failure begins in mid-stream.  The title of its axis says so.
 TITLES = {"during failure": "delivery_ratio_failure", "interruption": "interruption_ms"}
 POOLED = {"all_messages_per_delivery", "messages_per_delivery", "bytes_per_byte"}
 UNITS = {"%": 100, "ms": 1, "s": 1e-3, "thousand": 1e-3, None: 1}

@@ -33,7 +33,7 @@ ring --set network.loss=100% 2>&1 | grep -q 'Mine\.'
 outcome $((!$?)) "the protocol is not blamed for what the network loses"
 
 mine <<< 'def start(self): self.after(0, self.start)'
-shows 2 'node 0 at 0 s: simulated time stands still: a timer calls start' "a timer without a delay" ring
+shows 2 'node 0 at -60 s: simulated time stands still: a timer calls start' "a timer without a delay" ring
 grep -q 'mine.py, line 6, in start' <<< "${output:?}"
 outcome $? "the message has its line"
 mine <<'END'

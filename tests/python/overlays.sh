@@ -21,7 +21,7 @@ has "a static overlay has keys" messages,12 hops_max,6
 ring --set overlay.kind=shortest-path-tree --set overlay.mesh=wheel > rows.csv
 has "it can be the mesh of a tree" messages,10 hops_max,1
 
-sed '/^\[protocol/,$d; s/^replications.*/&\nduration = 3.9 s/' ring.ini > quiet.ini
+sed '/^\[protocol/,$d; s/^replications.*/&\nsettle = 0 s\nduration = 3.9 s/' ring.ini > quiet.ini
 printf '%s\n' '[failure one]' 'kind = crash' 'nodes = 5' 'at = 1.5 s' >> quiet.ini
 quiet() { "$BANYAN" run quiet.ini --plugin mine.py --fresh --format csv "$@"; }
 # 11 pings arrive in the first round, 9 in the second, and 10 in the third.  Node 4 learns of the crash at 2.02 s.

@@ -184,8 +184,8 @@ if shutil.which("gnuplot"):
         figures = banyan.figures("drawn")
     equal(notes.getvalue(), "", "figures() does not mention its temporary directory")
     names = [figure.name for figure in figures]
-    check(names[:2] == ["summary", "spread"] and {"nodes-reached", "all-messages-per-delivery", "overlay"} <= set(names)
-          and figures._repr_html_().count("<img") == 2, "figures() has all figures, and displays the listed ones",
+    check(names[:3] == ["summary", "spread", "overlay"] and {"nodes-reached", "all-messages-per-delivery", "overlay"} <= set(names)
+          and figures._repr_html_().count("<img") == 3, "figures() has all figures, and displays the listed ones",
           names)
 
 TREE = FLOOD + "[overlay]\nkind = minimum-spanning-tree\n"
