@@ -12,9 +12,8 @@
 #include "scenario/inputs.h"
 
 /* See python/load.c. */
-typedef const Variant **PythonLoad(const char *path, const gboolean *forced,
-                                   const GossipSubAccess *gossipsub, const char ***sections, char ***files,
-                                   char ***later, char **problem);
+typedef const Variant **PythonLoad(const char *path, const gboolean *forced, const GossipSubAccess *gossipsub,
+                                   const char ***sections, char ***files, char ***later, char **problem);
 
 static void *bridge_open(GError **error)
 {

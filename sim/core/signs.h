@@ -18,8 +18,7 @@
             NULL \
     }
 
-#define SUSPECT_BUSY_FACTS(params) \
-    KEY_FACTS(params, { "suspect-busy", KEY_MATTERS_IF, "messages can wait in queues" })
+#define SUSPECT_BUSY_FACTS(params) KEY_FACTS(params, { "suspect-busy", KEY_MATTERS_IF, "messages can wait in queues" })
 
 #define SUSPECT_BUSY_CONTRASTS(params) \
     KEY_CONTRASTS(params, \

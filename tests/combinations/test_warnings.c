@@ -108,7 +108,8 @@ static const Case remarks[] = {
       "kind = gossip\nmode = pull\nfanout = 1\ninterval = 4 s\n",
       "ended too early" },
     { "[scenario]\ncost-window = run\n" NETWORK WORK MESH
-      "kind = gossip\ninfect = forever\ninterval = 30 ms\n[failure f]\nkind = partition\n", NULL },
+      "kind = gossip\ninfect = forever\ninterval = 30 ms\n[failure f]\nkind = partition\n",
+      NULL },
     { "[scenario]\ndrain = 50 ms\n" BASE, "ended too early: at 9.05 s, 1 publication was" },
     { "[scenario]\ndrain = 50 ms\ndeadline = 50 ms\n" BASE, NULL },
     { "[scenario]\nwarmup = 15 s\n" BASE, "during the warm-up" },

@@ -23,13 +23,13 @@ BANYAN = os.path.abspath(os.environ.get("BANYAN", "./banyan"))
 FILES = {
     "nodes-reached": "delivery_ratio", "all-messages-per-delivery": "all_messages_per_delivery",
     "latency-p99": "latency_p99_ms", "control-messages-per-node-per-second": "control_per_node_s",
-    "publications-that-reached-every-node-that-stayed": "atomic_ratio", "time-to-recover": "interruption_ms", "messages": "messages",
-    "copies-per-node-reached": "messages_per_delivery", "hops": "hops_mean",
-    "time-to-detect-a-crash": "detection_ms", "false-suspicions": "false_suspicions",
+    "publications-that-reached-every-node-that-stayed": "atomic_ratio", "interruption-per-receiver": "interruption_ms",
+    "messages": "messages", "payload-messages-per-delivery": "messages_per_delivery", "hops": "hops_mean",
+    "detection-time": "detection_ms", "false-positives": "false_suspicions",
     "bytes-sent-per-byte-delivered": "bytes_per_byte", "latency-p50": "latency_p50_ms",
 }
 # A file name can show another metric if a failure begins in mid-stream.  The title of its axis says so.
-TITLES = {"during failure": "delivery_ratio_failure", "interruption": "interruption_ms"}
+TITLES = {"during failure": "delivery_ratio_failure"}
 POOLED = {"all_messages_per_delivery", "messages_per_delivery", "bytes_per_byte"}
 UNITS = {"%": 100, "ms": 1, "s": 1e-3, "thousand": 1e-3, None: 1}
 NAMES = re.compile("p50|p99|back at 99 %")      # the digits in the names of metrics

@@ -174,5 +174,4 @@ double gossipsub_key(Node *self, const char *key)
     return number;
 }
 
-const GossipSubAccess gossipsub_access = { gossipsub_params, extension_add_checked,
-                                           send_checked };
+const GossipSubAccess gossipsub_access = { gossipsub_params, extension_add_checked, send_checked };

@@ -227,7 +227,8 @@ const MetricName *metric_check_of_run(const Keys *keys, const char *key, const c
     if (!time_metric_find(name))
         return metric_check(keys, key, name);
 
-    keys_fault(keys, key, "'%s' is computed after the runs; name a metric that each run has, such as latency_p99_ms", name);
+    keys_fault(keys, key, "'%s' is computed after the runs; name a metric that each run has, such as latency_p99_ms",
+               name);
     return NULL;
 }
 

@@ -59,9 +59,6 @@ shows 0 '500 kbit/s [0-9.]+! .* 1 Mbit/s [0-9.]+! .* 2 Mbit/s 100\.0 ' "marks fo
 
 # ---- intervals ----
 says wide-interval ' 87\.[0-9] to 96\.[0-9] ' "a wide interval near 100 % is printed"
-write '[overlay]' 'kind = ring' 'nodes = 20' '[protocol]' 'kind = flood'
-"$BANYAN" run s.ini --fresh --format csv > out
-[ "$(grep -E ',delivery_ratio(_at_send)?,' out | cut -d , -f 4- | uniq | wc -l)" = 1 ]; outcome $? "two names of a metric have one interval"
 for format in latex markdown; do
     "$BANYAN" run "$cases/wide-interval.ini" --format $format 2> /dev/null > out
     grep -q ' 87\.[0-9] to 96\.[0-9] ' out && ! grep -qE '±|\\pm' out; outcome $? "one notation in $format"

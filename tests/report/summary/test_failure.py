@@ -80,8 +80,8 @@ def default_figure() -> None:
     source = Path(HERE, "failure/repair-time.ini").read_text()
     text("run", write("s.ini", source), "-o", "out", "--fresh", "-j", 1, "--replications", 4)
     text("plot", "out")
-    check(any(abs(factor * drawn("time-to-recover")[0] - means("interruption_ms")[0]) < 0.1 for factor in (1, 1000)),
-          "the default figure has the interruption", drawn("time-to-recover"))
+    check(any(abs(factor * drawn("interruption-per-receiver")[0] - means("interruption_ms")[0]) < 0.1 for factor in (1, 1000)),
+          "the default figure has the interruption", drawn("interruption-per-receiver"))
 
 
 def expectations() -> None:

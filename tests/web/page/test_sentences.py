@@ -79,7 +79,7 @@ def one_row():
 
 def repeated_panel():
     made = Report(BASE + TREE + MESH + "[scenario] answer = out_degree_max")
-    name = "most-copies-per-forwarding-node"
+    name = "busiest-sender-s-copies-per-publication"
     first = made.read("tex").partition("plots/summary.pdf")[2].partition(r"\end{figure")[0]
     check(name not in made.figures and rf"\label{{fig:s-{name}}}" in first and f"/{name}.svg" in text("plot", "out"),
           "a figure of `plot` that repeats a panel is left out, and the summary has its label", made.figures)
