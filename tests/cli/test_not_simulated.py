@@ -12,8 +12,7 @@ def output(*words):
 
 
 for mechanism, names, keys in (
-        ("hedged calls", ("rpc-client", "hedging", "hedge"), CALLS + "hedging-delay = 1 s"),
-        ("semantics = at-least-once and threads = 0", ("hedging",), CALLS + "hedging-delay = 1 s"),
+        ("attempts that lose a hedged call", ("rpc-client",), None),
         ("nested calls", ("rpc",), CALLS + "[rpc r] calls = storage"),
         ("error replies", ("rpc",), CALLS + "[rpc r] error-rate = 10 %"),
         ("silent host that it is still connecting to", ("rpc-client",), None),

@@ -70,6 +70,7 @@ process replica: count = 3; node = 1..3
 rpc r: server = replica
 rpc-client c: processes = client; rpc = r; calls = 10; loop = open; spread = pick-first"""
 RETRIES = "rpc-client c: max-attempts = 3; initial-backoff = 0 s"
+STREAM = "rpc r: transport = stream"
 TIMEOUT = "rpc-client c: attempt-timeout = 300 ms"
 
 
@@ -102,7 +103,16 @@ def pick_first():
 
     # A connection costs one more round trip.
     equal(measure(result, down("process-crash", 0, "at = 0.5 s"), RETRIES, "rpc r: transport = stream"),
-          (10, 1, ((20 + 2 * 40) + 9 * 40) / 10), "a refused connection is a failed attempt")
+          (10, 0, ((20 + 2 * 40) + 9 * 40) / 10), "a refused connection costs no attempt")
+    equal(measure(result, down("process-crash", 0, "at = 0.5 s"), STREAM, "rpc-client c: wait-for-ready = yes"),
+          (10, 0, ((20 + 2 * 40) + 9 * 40) / 10), "a call that may wait moves on too")
+    equal(measure("rpc_unavailable", *(down("process-crash", i, "at = 0.5 s") for i in range(3)), STREAM), 10,
+          "a call fails when all servers have refused it")
+    equal(measure(result, STREAM, "failure p: kind = pause; nodes = 1; at = 4.9 s; until = 5.5 s",
+                  "rpc-client c: deadline = 100 ms"), (9, 0, round((2 * 20 + 8 * 20) / 9, 6)),
+          "a missed deadline does not move the client from a connected server")
+    equal(measure(result, STREAM, down("host-crash", 0, "at = 0.5 s"), "rpc-client c: deadline = 100 ms"),
+          (9, 0, round((2 * 40 + 8 * 40) / 9, 6)), "but from one that does not answer the handshake")
 
     # The server dies 200 ms into the only call.  The client learns of it after 10 ms, and connects to the second.
     equal(measure(result, down("process-crash", 0, "at = 1.2 s"), RETRIES, "rpc-client c: calls = 1",
@@ -125,6 +135,29 @@ def draws():
               f"{spread} avoids a silent server while a call is open there")
 
 
+def connected_servers():
+    """The rules that compare loads connect to all servers, and choose among those that have accepted."""
+    for spread in "two-choices", "least-request":
+        many = f"{STREAM}\nrpc-client c: calls = 250; arrivals = 200 ms; deadline = 1 s; spread = {spread}"
+        for kind in "process-crash", "host-crash":
+            ok, mean_ms = measure("rpc_ok rpc_latency_mean_ms", many, down(kind, 0, "at = 10 ms"))
+            equal(ok, 250, f"{spread} skips a server without a connection, after a {kind}")
+            near(mean_ms, (40 + 80) / 2, "and prefers none of the others", absolute=5.1)
+
+        equal(measure("rpc_ok", many, down("process-crash", 2, "at = 5.1 s")), 250, "also if it dies between two calls")
+        near(measure("rpc_latency_mean_ms", many, down("process-crash", 0, "at = 10 ms; until = 0.5 s")),
+             (20 + 40 + 80) / 3, "a server that returns gets calls again", absolute=6.5)
+
+        gone = [down("process-crash", i, "at = 10 ms; until = 0.5 s") for i in range(3)]
+        one = "rpc-client c: calls = 1; deadline = 5 s"
+        equal(measure("rpc_unavailable", many, one, *gone), 1, "a call fails when all servers have refused")
+        equal(measure("rpc_ok", many, one, *gone, "rpc-client c: wait-for-ready = yes"), 1, "unless it may wait")
+
+        burst = "link 0-1: latency = 40 ms\nlink 0-2: latency = 40 ms\nrpc r: service-time = 10 ms"
+        near(measure("rpc_latency_mean_ms", many, burst, "rpc-client c: calls = 90; arrivals = 0 s"), 160 + 155,
+             "calls that have waited for the connections are spread", relative=0.05)
+
+
 def remarks():
     def file(*lines):
         return write("s.ini", scenario(THREE, *lines))
@@ -143,5 +176,6 @@ def remarks():
 load()
 pick_first()
 draws()
+connected_servers()
 remarks()
 end()

@@ -165,7 +165,7 @@ static void rpc_finish(void *state)
     Rpc *rpc = state;
     for (guint i = 0; i < rpc->futures.items->len; i++) {
         const RpcFuture *future = rpc->futures.items->pdata[i];
-        if (future->channel) future->channel->totals->account->in_flight++;
+        if (future->channel && !future->call) future->channel->totals->account->in_flight++;
     }
 
     /* A reply that was neither delivered nor dropped is still in flight.  Clients can share its account. */

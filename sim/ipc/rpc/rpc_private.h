@@ -52,6 +52,9 @@ typedef struct { uint64_t call; const Process *client; Address server; } Logged;
 
 /* ---- client ---- */
 
+enum { ATTEMPTS_MOST = 5 };                 /* limit for max_attempts, as in gRPC */
+enum { POOL_WAITING_ROOM = 0 };             /* calls wait at this server of a pool while none is connected */
+
 typedef enum { CHANNEL_IDLE, CHANNEL_CONNECTING, CHANNEL_READY, CHANNEL_FAILED } ChannelState;
 
 struct RpcChannel {
@@ -66,6 +69,9 @@ struct RpcChannel {
     Totals *totals;
     RpcChannel *failover;       /* takes the next attempt of a call; NULL: this channel does */
     RpcBalancer *balancer;      /* chooses the channel of the next attempt instead; may be NULL */
+    uint32_t position;          /* index in balancer->channels */
+    bool is_pooled;             /* the balancer keeps it connected, and chooses only connected channels */
+    bool is_unreachable;        /* the last attempt to connect has failed */
     ChannelState state;
     Connection *connection;
     SimTime backoff;            /* delay before the next connection attempt */
@@ -73,12 +79,13 @@ struct RpcChannel {
     bool was_broken;
     unsigned incarnation;       /* of the server that first answered on this channel; 0: unknown */
     GQueue calls;               /* pending calls */
-    uint32_t backing_off;       /* number of those that wait for their next attempt */
+    uint32_t resting;           /* number of those that are open at no server; see call_is_resting() */
     WaitList restarts;          /* processes that wait in rpc_wait_restart() */
 };
 
-/* A call, from its start until the client has received the result. */
-typedef struct {
+/* A call, from its start until the client has received the result; or one attempt of a hedged call. */
+typedef struct RpcFuture RpcFuture;
+struct RpcFuture {
     Slot item;              /* item.id is the id of the call */
     Rpc *rpc;
     RpcChannel *channel;        /* NULL if the call has ended, or if this struct is unused */
@@ -92,7 +99,30 @@ typedef struct {
     WaitList waiting;
     IpcTimer deadline, timeout, again, backoff;
     GList link;                 /* links the calls in channel->calls */
-} RpcFuture;
+
+    RpcFuture *call;            /* of an attempt of a hedged call: that call; else NULL */
+    bool is_hedged;             /* then only its `hedges` are sent */
+    RpcFuture *hedges[ATTEMPTS_MOST];   /* its attempts in their order; NULL: it has ended */
+    RpcChannel *latest;         /* the channel of the last of them */
+    IpcTimer next_hedge;
+};
+
+static inline RpcFuture *call_of(RpcFuture *future)
+{
+    return future->call ? future->call : future;
+}
+
+/* True if it waits for its next attempt, or leaves the sending to its hedges. */
+static inline bool call_is_resting(const RpcFuture *future)
+{
+    return future->backoff || future->is_hedged;
+}
+
+/* A server of datagrams needs no connection. */
+static inline bool channel_is_ready(const RpcChannel *channel)
+{
+    return channel->state == CHANNEL_READY || channel->policy.transport == RPC_DATAGRAM;
+}
 
 /* ---- server ---- */
 
@@ -154,18 +184,34 @@ void unread_discard_host(Rpc *rpc, NodeId host);
 void unread_free(Rpc *rpc);                             /* at the end of the run, when they count as in flight */
 
 /* rpc_balancer.c */
+/* Returns the index of the channel for an attempt.  If it can, it avoids the servers at which `hedged` is open. */
+uint32_t balancer_choose(const RpcBalancer *balancer, const RpcFuture *hedged);
+bool balancer_reaches_none(const RpcBalancer *balancer);
 void balancer_attempt_failed(const RpcChannel *channel);
+RpcChannel *channel_successor(const RpcChannel *channel);       /* with failover or RPC_PICK_FIRST; else NULL */
+
+/* rpc_hedge.c */
+void budget_count(const RpcChannel *channel, bool has_succeeded);       /* call it at the end of an attempt */
+bool call_may_try_again(const RpcFuture *call);         /* it has attempts left, and the budget allows one */
+void hedges_begin(RpcFuture *call);
+void hedges_end(RpcFuture *call);
+bool hedge_is_open_at(const RpcFuture *call, const RpcChannel *channel);
+/* Ends a failed attempt, and starts the next at once.  Returns false and does nothing if it was the call's last hope. */
+bool hedge_replace(RpcFuture *hedge);
 
 /* rpc_channel.c */
 void channel_connect(RpcChannel *channel);
 void channel_close(RpcChannel *channel, bool host_down);
 
 /* rpc_call.c */
+void call_attempt(RpcFuture *future);                   /* starts the next attempt */
+void call_detach(RpcFuture *future);                    /* stops its timers, and removes it from its channel */
+void call_send_to_pool(RpcFuture *future);              /* to a connected server; without one, it waits or fails */
 void call_send(RpcFuture *future);                      /* sends the call over the connection, or as a datagram */
 void call_attempt_failed(RpcFuture *future, RpcStatus status);      /* retries the call, or ends it with this status */
-bool call_can_fail_over(const RpcFuture *future);       /* then a broken connection ends its attempt */
-/* Moves an unsent call to the next server, within its attempt.  Returns false without failover, or if the attempt has
- * tried all servers. */
+bool call_can_fail_over(RpcFuture *future);             /* then a broken connection ends its attempt */
+/* Moves an unsent call to the next server, within its attempt.  Returns false without a successor, or if the attempt
+ * has tried all servers. */
 bool call_skip_server(RpcFuture *future);
 void call_abandon(RpcFuture *future);                   /* ends the call because its process has ended */
 /* Asks the server how often it has started.  Blocks until the answer arrives, for at most `retry_interval` or 1 s. */

@@ -430,8 +430,8 @@ static Chance chance_of_ties(const RunSet *runs)
 /* In a closed loop, one backoff delays all later calls. */
 static bool blocks_at_random(const Section *client)
 {
-    return has_value(client, "loop", "closed") && value_constant(written_or_default(client, "max-attempts")) != 1 &&
-           !has_value(client, "jitter", "none");
+    return has_value(client, "loop", "closed") && section_entry(client, "max-attempts") &&
+           value_constant(written_value(client, "max-attempts")) != 1 && !has_value(client, "jitter", "none");
 }
 
 static bool draws_servers(const Section *client)

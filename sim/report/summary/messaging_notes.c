@@ -188,7 +188,8 @@ static bool retransmits(const Ini *settings, const Section *client)
 
 static bool retries_only_errors(const Ini *settings, const Section *client)
 {
-    return !has_default(client, "max-attempts", "1") && has_default(client, "attempt-timeout", "off");
+    return !has_default(client, "max-attempts", "1") && has_default(client, "attempt-timeout", "off") &&
+           has_default(client, "hedge-after", "off");
 }
 
 /* True if calls of such a client time out in a row in which its count `repetitions` is 0. */
