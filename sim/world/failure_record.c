@@ -86,7 +86,7 @@ void failure_records_drop_at_cut(const World *world, NodeId from, NodeId to)
 
     const SetCut *cut;
     for (guint i = 0; (cut = set_cut(world, i)); i++)
-        if (cut->active && set_cut_separates(cut, from, to))
+        if (cut->active && set_cut_concerns(cut, from, to))
             failure_record_drop(&world->changes->records[cut->section]);
 }
 

@@ -169,5 +169,8 @@ void stream_release_abandoned(Ipc *ipc);
  * the records for which the same function `release` was passed to connection_send(). */
 void stream_each(Ipc *ipc, void (*release)(void *content), void (*call)(void *content, void *data), void *data);
 
+/* True if this packet in flight belongs to a connection whose ends exchange their packets directly. */
+bool stream_is_direct(Ipc *ipc, uint32_t packet_number);
+
 /* A packet begins a hop with this latency, which is no wait for a link.  Ignores the packets of other libraries. */
 void stream_note_latency(Ipc *ipc, uint32_t packet_number, SimTime latency);

@@ -21,6 +21,12 @@ static void note_latency(Connection *end, SimTime latency)
     end->latency_since = ipc_now(end->all->ipc);
 }
 
+bool stream_is_direct(Ipc *ipc, uint32_t packet_number)
+{
+    const Packet *packet = ipc_packet_in_flight(ipc, packet_number);
+    return packet && packet->library == &stream_library && !packet->overlay;
+}
+
 void stream_note_latency(Ipc *ipc, uint32_t packet_number, SimTime latency)
 {
     const Packet *packet = ipc_packet_in_flight(ipc, packet_number);

@@ -3,7 +3,8 @@
  * how a node joins.
  *
  * A stream is a request and an answer.  The request leaves after one round trip, the time of the handshake.  If one of
- * the two is lost, the node tries again as TCP does after a lost SYN: after 1 s, then 2 s, and so on. */
+ * the two is lost, or the way back is blocked, the node tries again as TCP does after a lost SYN: after 1 s, then 2 s,
+ * and so on. */
 #include "protocol/built_in.h"
 #include "protocol/connection.h"
 #include "protocol/memberlist/memberlist.h"
@@ -63,7 +64,7 @@ static void attempt(Node *self, StreamUse use)
         return;
     }
 
-    if (left > 0)
+    if (left > 0 && node_hears(self, dial->to))
         transmit(self, dial->to, use == STREAM_FOR_PING ? STREAM_PING : STREAM_STATE, dial->number);
 
     SimTime wait = MAX(dial->wait, 2 * node_round_trip(self, dial->to));

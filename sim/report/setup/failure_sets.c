@@ -176,8 +176,10 @@ bool phrase_set_links(Description *setup, const Section *section)
             break;
         }
 
-        add_end(setup, i ? ", and between " : "between ", ends[0]);
-        add_end(setup, " and ", ends[1]);
+        bool is_one_way = strstr(links[i], LINK_ARROW) != NULL;
+        g_string_append(setup->text, i ? ", and " : "");
+        add_end(setup, is_one_way ? "from " : "between ", ends[0]);
+        add_end(setup, is_one_way ? " to " : " and ", ends[1]);
     }
     return true;
 }

@@ -87,11 +87,11 @@ static char *ends_convert(Rewrite *rewrite, const char *link, char *(*convert)(R
 {
     for (const char *at = link_next_hyphen(link); at && !rewrite->has_failed; at = link_next_hyphen(at + 1)) {
         g_autofree char *left = g_strstrip(g_strndup(link, (gsize)(at - link)));
-        g_autofree char *right = g_strstrip(g_strdup(at + 1));
+        g_autofree char *right = g_strstrip(g_strdup(at + strlen(link_separator(at))));
         g_autofree char *first = convert(rewrite, left);
         g_autofree char *second = first ? convert(rewrite, right) : NULL;
         if (second)
-            return g_strconcat(first, "-", second, NULL);
+            return g_strconcat(first, link_separator(at), second, NULL);
     }
     return NULL;
 }

@@ -74,6 +74,11 @@ void packet_dropped(World *world, const Message *message)
     connection_reset(world, from, to, 0, &lost);
 }
 
+bool packet_needs_way_back(const World *world, const Message *message)
+{
+    return stream_is_direct(world->models->ipc, (uint32_t)message->word);
+}
+
 void packet_delayed(World *world, const Message *message, SimTime latency)
 {
     stream_note_latency(world->models->ipc, (uint32_t)message->word, latency);

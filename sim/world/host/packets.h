@@ -8,6 +8,7 @@ void packets_open(World *world);                                        /* creat
 void packet_arrive(World *world, NodeId node, const Message *message);  /* handles a packet that reaches `node` */
 void packet_dropped(World *world, const Message *message);              /* tells the sender that a packet was lost */
 void packet_delayed(World *world, const Message *message, SimTime latency);     /* a failure has set its hop's latency */
+bool packet_needs_way_back(const World *world, const Message *message); /* it is a segment of a connection */
 
 /* Creates Models.carrier if [protocol] has the key `over`.  Call this after packets_open(). */
 bool protocol_has_carrier(const Scenario *scenario);    /* true if [protocol] over names a communication model */

@@ -66,16 +66,21 @@ void link_cut_change(World *world, const Change *change)
     set(world->cuts.links->links, graph_find(world->graph, b, a));
 }
 
+bool sets_are_cut(const World *world, NodeId from, NodeId to)
+{
+    const SetCut *cut;
+    for (guint i = 0; (cut = set_cut(world, i)); i++)
+        if (cut->active && set_cut_separates(cut, from, to))
+            return true;
+    return false;
+}
+
 bool link_is_cut(const World *world, NodeId from, NodeId to, uint32_t link)
 {
     const LinkCuts *cuts = world->cuts.links;
     if (world->cuts.flaps && flap_failure(world, from, to, world->now)) return true;
     if (!cuts) return false;
-
-    const SetCut *cut;
-    for (guint i = 0; (cut = set_cut(world, i)); i++)
-        if (cut->active && set_cut_separates(cut, from, to))
-            return true;
+    if (sets_are_cut(world, from, to)) return true;
 
     if (cuts->links && link != LINK_NONE) return bit_get(cuts->links, link);
     const uint32_t *holds = pair_table_find(cuts->holds, MIN(from, to), MAX(from, to));
