@@ -103,6 +103,14 @@ NodeId nodes_largest(const Nodes *nodes)
     return largest;
 }
 
+bool nodes_contain(const Nodes *nodes, NodeId node)
+{
+    for (uint32_t i = 0; nodes->kind == NODES_LISTED && i < nodes->count; i++)
+        if (nodes->ranges[i].first <= node && node <= nodes->ranges[i].last)
+            return true;
+    return false;
+}
+
 static NodeId *listed(const Nodes *nodes, uint32_t total, uint32_t *count)
 {
     GArray *found = g_array_sized_new(FALSE, FALSE, sizeof(NodeId), 1);

@@ -44,6 +44,9 @@ void nodes_clear(Nodes *nodes);
 /* Returns the largest node number in the set, or NODE_NONE if the kind of the set is not NODES_LISTED. */
 NodeId nodes_largest(const Nodes *nodes);
 
+/* True if the kind of the set is NODES_LISTED, and it has this node. */
+bool nodes_contain(const Nodes *nodes, NodeId node);
+
 /* Returns the nodes of the set in ascending order, and sets *count to their number.  Free the array.  `total` is the
  * number of nodes in the run; larger node numbers are ignored.  A set of the kind NODES_MEMBERS gives a copy of
  * `members`, and NODES_EACH gives all nodes. */

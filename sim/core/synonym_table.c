@@ -171,6 +171,8 @@ const KeySynonyms key_synonyms[] = {
       "rate period every frequency gap inter-arrival message-rate publish-rate fps" },
     { "workload", "publish", "rate", "bitrate bandwidth throughput data-rate stream-rate" },
     { "workload", "publish", "source", "sender publisher origin from root node producer" },
+    { "workload", "publish", "standby", "standbys backup backup-source failover secondary" },
+    { "workload", "publish", "takeover-after", "takeover failover-after failover-time" },
     { "workload", "publish", "start", "at begin start-time offset delay" },
     { "workload", "publish", "size", "payload bytes message-size msg-size packet-size file-size block-size" },
     { "workload", "publish", "group",
@@ -191,6 +193,9 @@ const KeySynonyms key_synonyms[] = {
     { "rpc-client", NULL, "arrivals", "rate load" },
     { "rpc-client", NULL, "max-attempts", "attempts retries max-retries tries" },
     { "rpc-client", NULL, "attempt-timeout", "per-try-timeout try-timeout" },
+    { "rpc-client", NULL, "hedge-after", "hedge hedged hedging hedged-calls hedging-delay hedge-delay backup-request" },
+    { "rpc-client", NULL, "retry-tokens", "retry-budget retry-throttling max-tokens" },
+    { "rpc-client", NULL, "retry-token-ratio", "token-ratio" },
     { "failure", "churn", "session", "uptime up online on lifetime stay mtbf mttf" },
     { "failure", "churn", "downtime", "down offline off absence rejoin mttr recover-after" },
     { "failure", "churn", "trace", "file path log" },
@@ -320,10 +325,6 @@ const WordAdvice word_advice[] = {
     { "rpc-client", NULL, "to choose a server by load, set spread = least-request or two-choices",
       "least-request least-requests least-busy least-loaded least-connections least-conn least-outstanding p2c "
       "power-of-two two-choices load-balancing load-balancer balance balancer" },
-    { "rpc-client", NULL, "hedged calls to another server are not simulated; to hedge at one server, set "
-      "'retry-interval', and semantics = at-least-once and threads = 0 in [rpc]; for several servers, the closest are "
-      "spread = all with quorum = 1, and 'attempt-timeout' with 'failover'",
-      "hedge hedged hedging hedged-calls hedging-delay hedge-delay hedge-after" },
     { "rpc-client", NULL, "to send each call to all servers, set spread = all; 'quorum' says how many must answer",
       "fanout scatter scatter-gather broadcast" },
     { "rpc", NULL, "error replies are not simulated; to make calls fail, set a short 'deadline' in [rpc-client], and "

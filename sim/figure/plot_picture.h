@@ -48,6 +48,7 @@ typedef struct {
     double failure_left;        /* s until the failure ends during which it was made; NaN: none, or it does not end */
     bool during;                /* it was made during a failure, and earlier publications were not */
     bool before;                /* it had spread before the first failure of the run */
+    bool by_standby;            /* its source had taken the stream over */
     bool grouped;               /* it is for a group, and not for all nodes */
     bool placed;                /* all nodes have coordinates */
     bool unpublished;           /* the scenario has a workload, but its source was down for every publication */

@@ -13,7 +13,14 @@ typedef struct {
     uint32_t burst;       /* publications per burst; 0: there are no bursts */
     double period;        /* from one burst to the next, ns */
     const Nodes *sources; /* they take turns; belongs to the configuration */
+
+    /* NODES_LISTED, in the order in which they take over; NULL: none.  With them, `sources` lists one node. */
+    const Nodes *standby;
+    SimTime takeover_after;
 } PublishSchedule;
+
+/* The kind of the rows of the table `event` in which `node` takes a stream over from `other`. */
+#define EVENT_KIND_TAKEOVER "takeover"
 
 /* Returns false if the workload is of another kind. */
 bool publish_schedule(const Variant *kind, const void *data, PublishSchedule *schedule);

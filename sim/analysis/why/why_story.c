@@ -100,7 +100,12 @@ static char *story_text(const Why *why, const WhyRun *run)
         g_string_append_printf(text, " of \"%s\"", workload);
 
     g_autofree char *published = why_moment_text(MAX(story->published, 0));
-    g_string_append_printf(text, " (sent at %s)", published);
+    g_string_append_printf(text, " (sent at %s", published);
+    if (story->publisher != NODE_NONE) {
+        g_autofree char *publisher = why_node_name(why, story->publisher);
+        g_string_append_printf(text, " by node %s", publisher);
+    }
+    g_string_append_c(text, ')');
 
     if (story->kind == STORY_MISSED) {
         add_miss(text, why, story);

@@ -10,7 +10,8 @@
 static const char query[] =
     "WITH section AS (SELECT run, min(time_s) AS start,"
     "   min(time_s) FILTER (WHERE kind IN ('down', 'cut', 'part')) AS first,"
-    "   max(time_s) FILTER (WHERE kind NOT IN ('down', 'cut', 'part')) AS last FROM event GROUP BY run, failure),"
+    "   max(time_s) FILTER (WHERE kind NOT IN ('down', 'cut', 'part')) AS last FROM event"
+    "   WHERE kind <> 'takeover' GROUP BY run, failure),"
     " span AS (SELECT run, min(first) AS first, max(last) FILTER (WHERE first IS NOT NULL) AS last FROM section"
     "   GROUP BY run HAVING count(DISTINCT nullif(start, 0)) <= 1),"
     " value AS (SELECT run, value,"

@@ -121,7 +121,7 @@ static const char *planned_source(const Description *setup)
 /* Returns NULL unless all runs have stored the same. */
 static const char *only_source(const Description *setup)
 {
-    if (description_is_planned(setup))
+    if (description_is_planned(setup) || description_values(setup, only_workload(setup)->title, "standby").text)
         return planned_source(setup);
 
     const char *source = NULL;
@@ -185,6 +185,22 @@ void setup_add_payload(Description *setup)
     add_group(setup, section->title);
 }
 
+static void add_standby(Description *setup, const char *section, const Variant *kind)
+{
+    const char *standby = description_shared(setup, section, "standby");
+    const char *delay = description_effective(setup, section, params_find(kind->params, "takeover-after"));
+    if (!standby)
+        return;
+
+    g_auto(GStrv) nodes = parse_list(standby);
+    g_string_append(setup->text, "; if the source is down");
+    phrase_value(setup, " for ", delay);
+    for (guint i = 0; nodes[i]; i++)
+        phrase_value(setup, i ? " or else " : ", node ", nodes[i]);
+    g_string_append(setup->text, " takes over");
+    description_tell(setup, section, delay ? "standby takeover-after" : "standby");
+}
+
 static void add_span(Description *setup, const char *section)
 {
     phrase_shared(setup, ", starting at ", section, "start");
@@ -234,6 +250,7 @@ static void add_publications(Description *setup, const Section *section, const V
     add_span(setup, section->title);
     description_tell(setup, section->title, "kind");
     add_packets(setup, section->title);
+    add_standby(setup, section->title, kind);
 }
 
 /* Describes one of several workloads, or one of a plug-in. */
@@ -295,6 +312,7 @@ void setup_add_pace(Description *setup)
             add_span(setup, section->title);
         description_tell(setup, section->title, "kind publications start duration");
         add_packets(setup, section->title);
+        add_standby(setup, section->title, kind);
         phrase_other_keys(setup, section);
     } else {
         phrase_sections(setup, "workload", "workloads", add_workload);
@@ -343,7 +361,7 @@ static void own_workload_clause(Description *setup, const Section *section, cons
 const SectionWording own_workload_wording = {
     "workload", NULL,
     (const Clause[]){ { "kind publications size source group interval rate burst burst-every start duration packets "
-                        "needed packet-groups",
+                        "needed packet-groups standby takeover-after",
                         own_workload_clause },
                       { 0 } }
 };
@@ -403,6 +421,11 @@ static void span_clause(Description *setup, const Section *section, const char *
     add_span(setup, section->title);
 }
 
+static void standby_clause(Description *setup, const Section *section, const char *key)
+{
+    add_standby(setup, section->title, publishing_kind(setup, section));
+}
+
 static void packets_clause(Description *setup, const Section *section, const char *key)
 {
     add_packets(setup, section->title);
@@ -411,6 +434,7 @@ static void packets_clause(Description *setup, const Section *section, const cha
 const SectionWording workload_wording = { "workload", add_workload_subject,
                                           (const Clause[]){ { "size", size_clause },
                                                             { "source", source_clause },
+                                                            { "standby takeover-after", standby_clause },
                                                             { "group", group_clause },
                                                             { "interval rate burst burst-every", pace_clause },
                                                             { "start duration", span_clause },

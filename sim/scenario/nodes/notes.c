@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "core/key_note.h"
+#include "scenario/groups.h"
 #include "scenario/nodes/make.h"
 #include "scenario/nodes/places.h"
 #include "scenario/nodes/selectors.h"
@@ -75,6 +76,34 @@ static void note_idle_sources(const Making *making, const Part *workload)
               busy == 1 ? "" : "s", count);
 }
 
+/* A standby must not change who takes part, because that would change the failures. */
+static void check_standbys_take_part(const Making *making, const Part *workload)
+{
+    const Scenario *scenario = making->scenario;
+    PublishSchedule schedule;
+    if (!publish_schedule(workload->variant, workload->config, &schedule) || !schedule.standby ||
+        scenario_effective_overlay(scenario) == GROUP_ALL_FORWARD)
+        return;
+
+    const Group *group = scenario->groups->pdata[0];
+    const Nodes *members = nodes_meant(scenario, &group->members, NULL);
+    if (node_set_size(&(NodeSet){ .members = *members }, scenario->nodes) == scenario->nodes)
+        return;
+
+    uint32_t count;
+    g_autofree NodeId *standbys = nodes_resolve(schedule.standby, scenario->nodes, NULL, 0, NULL, &count);
+    for (uint32_t i = 0; i < count; i++) {
+        if (nodes_contain(members, standbys[i]))
+            continue;
+
+        keys_fault(making_keys(making, "workload", workload->name), "standby",
+                   "must be on the overlay, which can lack all but the members of [group %s]; list the standbys in its "
+                   "'members', or use overlay = all",
+                   group->name);
+        return;
+    }
+}
+
 static void note_site_names(const Scenario *scenario, const Keys *keys)
 {
     g_autoptr(GPtrArray) places = network_place_names(scenario);
@@ -129,8 +158,10 @@ void fits_selectors(const Making *making)
         fits_failure_selectors(making, failure);
     }
 
-    for (guint i = 0; i < scenario->workloads->len; i++)
+    for (guint i = 0; i < scenario->workloads->len; i++) {
         note_idle_sources(making, scenario->workloads->pdata[i]);
+        check_standbys_take_part(making, scenario->workloads->pdata[i]);
+    }
     if (scenario->sites && (scenario->sites->kind == SITES_PLACES || scenario->sites->kind == SITES_COLUMN))
         note_site_names(scenario, making_keys(making, "network", NULL));
 }

@@ -8,6 +8,7 @@
  *
  * Nodes are indices from 0.  `at` (time of the delivery) and `by` (sender) are -1 for a node that was not reached.
  * `late` lists the nodes whose first copy came after the deadline.  `before`: no failure had begun yet.
+ * `standby`: the source had taken the stream over.
  * `later` of the nodes in `down` crashed after the publication was made.
  * `aside` lists the nodes that are not members; with `unsure`, some of them are members that were cut off.
  * Those that relay the publication have `at` and `by`, too.
@@ -121,7 +122,8 @@ static void add_spread(JsonBuilder *json, const Picture *picture, guint world)
     add_state(json, picture, PICTURE_DOWN);
     guint later = 0;
     for (guint i = 0; i < picture->nodes; i++) later += picture->node[i].crashed_later;
-    json_add(json, "], later: %d, before: %d, unsure: %d, aside: [", later, picture->before,
+    json_add(json, "], later: %d, before: %d, standby: %d, unsure: %d, aside: [", later, picture->before,
+             picture->by_standby,
              picture->members_unknown);
     add_state(json, picture, PICTURE_ASIDE);
     json_add(json, "], cuts: [");

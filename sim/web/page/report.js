@@ -173,10 +173,12 @@ function showOverlays() {
     timeline.go(end);
     const ringed = kind !== "single" && data.runs > 1 && data.drawn[indexOf(lines[0], state.place)] >= 0;
     const origin = ringed ? "The run ringed in the figure." : "One publication of one run.";
+    const standby = shown.find(({ line }) => data.spreads[indexOf(line, state.place)].standby);
     $(".replay").hidden = !shown.length;
     $("#run-note").textContent = (axis && kind === "sweep" ? `${axis.heading}: ${axis.texts[state.place]}. ` : "")
         + (shown.length ? origin : "There is no recorded publication to replay.")
         + (shown.some(({ line }) => data.spreads[indexOf(line, state.place)].before) ? " It was sent before the failure." : "")
+        + (standby ? ` The standby ${standby.overlay.name(standby.overlay.source)} publishes it.` : "")
         + (world && world.of > world.nodes ? ` The ${group(world.nodes)} nodes nearest to the source, of ${group(world.of)}.` : "");
 }
 function moment(time, over) {
