@@ -347,10 +347,10 @@ static GArray *items_of(const Description *setup, const PhraseUsage *usage, GHas
     if (cannot_catch_up(setup, variant))
         add_item(&line, "", "a restarted node does not catch up", TOPIC_PROTOCOL);
     (void)add_phrases(&line, "group", TOPIC_PROTOCOL);
+    (void)add_phrases(&line, "network", TOPIC_NETWORK);
     add_differing_keys(&line);
     if (transport)
         add_item(&line, "", transport, TOPIC_PROTOCOL);
-    (void)add_phrases(&line, "network", TOPIC_NETWORK);
     return line.items;
 }
 

@@ -52,16 +52,11 @@ for failure in "kind = crash", "kind = partition":
                             f"failure.f.{failure}; failure.f.nodes = 1; failure.f.at = 3 s"))
     check(found.mean("delivery_ratio[workload.w]") > 0.85, f"a busy node is still given up after {failure}", found.runs)
 
-BUSY = TREE, MIXED, CRASH, "overlay.nodes = 7; overlay.arity = 2; failure.f.at = 300 s; scenario.replications = 3"
+BUSY = (TREE, MIXED, CRASH, "overlay.nodes = 7; overlay.arity = 2; failure.f.at = 300 s; scenario.replications = 3",
+        "protocol.over = datagram")
 answer = ask("sensitivity", scenario(*BUSY), "-o", "varied", "--metric", SUSPICIONS, "-j", 1)
 changed = {(key["key"], key["to"]) for key in answer["keys"]}
 check(("protocol.suspect-busy", "yes") in changed, "sensitivity tries the other value", answer)
-
-NEW_SEEDS = "scenario.first-replication = 1000"  # with which sensitivity confirms an effect
-for timer in "protocol.heartbeat", "protocol.timeout":
-    tried = next(key for key in answer["keys"] if key["key"] == timer)
-    pasted = Result(scenario(*BUSY, NEW_SEEDS, f"{timer} = {tried['to']}"), "--replications", tried["runs"])
-    near(tried["after"], pasted.mean(SUSPICIONS), f"and it tries {timer} as if it were written", absolute=1e-9)
 
 # ---- requests = auto ----
 

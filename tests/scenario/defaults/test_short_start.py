@@ -37,6 +37,7 @@ kind = chain
 nodes = 3
 [protocol]
 kind = flood
+over = datagram
 [workload file]
 kind = publish
 size = 50 kB

@@ -27,12 +27,12 @@ notices = case("defaults-decide-winner").notices
 check(any(line.startswith("note:") and "first publication are both at 0 s" in line for line in notices.splitlines()),
       "a crash at the first publication gets a note, even if all is recovered", notices)
 
-file = case("heartbeat-behind-file")
+file = case("heartbeat-behind-file", "--set", "protocol.over=datagram")
 near(file.mean("false_suspicions"), 0, "heartbeats may wait behind a file", absolute=0)
 near(file.mean("bytes_per_byte"), 1, "which is sent once", absolute=0.005)
 
 # A flood sends on all 400 directed links, except the 99 on which a first copy arrived.
-whole = case("ranking-of-a-cut-off-run")
+whole = case("ranking-of-a-cut-off-run", "--set", "protocol.over=datagram")
 near(whole.mean("bytes_per_byte", "star"), 1, "a star sends one copy per node", absolute=1e-6)
 near(whole.mean("bytes_per_byte", "mesh"), 301 / 99, "and the mesh three", absolute=1e-6)
 

@@ -96,9 +96,9 @@ near(detection_ms(study(STREAM, CRASH, overlay=HYPARVIEW)), 50 + 3500, "a dynami
 check("3.5 s" in screen("study.ini"), "the set-up has this time")
 near(detection_ms("study.ini", "--set", "network.crashed-nodes=reset"), 50 + ROUND_TRIP_MS, "a reset takes a round trip",
      absolute=1)
-check("resets" in screen("study.ini", "--set", "network.crashed-nodes=reset"), "the set-up tells of resets")
+check("by a reset" in screen("study.ini", "--set", "network.crashed-nodes=reset"), "the set-up tells of resets")
 
 check("30 s" in screen(study(STREAM, CRASH, CONNECTED)), "a static overlay has the long timeout")
-check("connection timeout" not in screen(study(STREAM, CRASH)), "the set-up has no timeout without connections")
-check("connection timeout" not in screen(study(STREAM, overlay=HYPARVIEW)), "nor without failures")
+check("notice a failure" not in screen(study(STREAM, CRASH)), "the set-up has no timeout without connections")
+check("notice a failure" not in screen(study(STREAM, overlay=HYPARVIEW)), "nor without failures")
 end()

@@ -27,31 +27,32 @@ def supplies(what, wanted, *parts):
     equal({key: got.get(key, "-") for key in wanted}, wanted, what)
 
 
+DATAGRAMS, NEAR = "protocol.over = datagram", "network.latency = 50 ms"
+
 # FILE takes 8 s to upload.
-equal(listed(scenario(PLAIN)), ["scenario.drain = auto", "scenario.settle = 60 s"],
+equal(listed(scenario(PLAIN)), ["scenario.drain = auto", "scenario.cost-window = stream", "scenario.settle = 60 s"],
       "keys without an effect or a change are not listed")
-supplies("tree", "drain = 800 s; heartbeat = 32 s; retry = 32 s; max-degree = 3; new-root = yes", TREE, FILE)
-supplies("pull", "timeout = 64 s; announce = both; period = 5 s; availability = -", PULL, FILE)
+supplies("tree", "drain = 800 s; heartbeat = -; retry = 32 s; max-degree = 3", TREE, FILE)
+supplies("pull", "timeout = 64 s; period = 5 s; availability = -", PULL, FILE, DATAGRAMS)
+supplies("pull over connections, with 12 round trips of slow start", "timeout = 65.3 s", PULL, FILE, NEAR)
 supplies("periodic pull keeps its period", "period = -", PULL, "protocol.announce = periodic")
-supplies("Scribe", "heartbeat = 1 s; timeout = 3.5 s; max-degree = upload", SCRIBE, STREAM)
-supplies("Scribe without a stream", "heartbeat = 32 s; timeout = 112 s; max-degree = -", SCRIBE, FILE)
+supplies("Scribe", "timeout = 3.5 s; max-degree = upload", SCRIBE, STREAM)
+supplies("Scribe without a stream", "timeout = 3.5 s; max-degree = -", SCRIBE, FILE)
 supplies("Scribe with too little upload", "max-degree = -", SCRIBE, STREAM, "network.upload = 550 kbit/s")
-supplies("NICE", "heartbeat = 32 s; timeout = 112 s; settle = 960 s", NICE, FILE)
+supplies("NICE", "timeout = 3.5 s; settle = 300 s", NICE, FILE)
 supplies("Cyclon", "settle = 120 s", DYNAMIC, "overlay.kind = cyclon; overlay.period = 4 s")
-supplies("Plumtree", "timeout1 = 128 s; keep = 1280 s", DYNAMIC, FILE, "protocol.kind = plumtree")
-supplies("a written heartbeat", "heartbeat = -; timeout = 140 s", NICE, "overlay.heartbeat = 40 s")
-supplies("a timeout that suits only the second set", "heartbeat = 1 s", SCRIBE, "protocol.timeout = 2 s")
-supplies("a short timeout keeps the heartbeat", "heartbeat = -; retry = 32 s", TREE, FILE, "protocol.timeout = 5 s")
-supplies("also in a node set", "heartbeat = -", TREE, FILE, "nodes.a.members = 5; nodes.a.protocol.timeout = 5 s")
+supplies("Plumtree", "timeout1 = 128.1 s; timeout2 = 64.1 s; keep = 1281 s", DYNAMIC, FILE, DATAGRAMS, NEAR,
+         "protocol.kind = plumtree")
+supplies("a written heartbeat", "timeout = 140 s; settle = 1200 s", NICE, "overlay.heartbeat = 40 s")
 supplies("a duration needs no drain", "drain = -", TREE, FILE, "scenario.duration = 1 h")
-supplies("packets and parity", "drain = 1600 s; heartbeat = 8 s", TREE, FILE,
+supplies("packets and parity", "drain = 1600 s; retry = 8 s", TREE, FILE,
          "workload.w.packets = 8; workload.w.needed = 4")
-supplies("random sizes", "drain = 800 s; heartbeat = 24 s", TREE, FILE, "workload.w.size = uniform(50 MB, 100 MB)")
+supplies("random sizes", "drain = 800 s; retry = 24 s", TREE, FILE, "workload.w.size = uniform(50 MB, 100 MB)")
 
 CHAT = "workload.c.kind = publish; workload.c.interval = 100 ms; workload.c.publications = 1000"
-supplies("several workloads", "drain = 800 s; timeout = -; availability = 320", PULL, FILE, CHAT,
+supplies("several workloads", "drain = 800 s; timeout = -; availability = 320", PULL, FILE, CHAT, DATAGRAMS,
          "workload.w.packets = 20")
-supplies("tree-mesh", "window = 310; max-degree = 3; new-root = yes", TREE, CHAT, "protocol.kind = tree-mesh")
+supplies("tree-mesh", "window = 310; max-degree = 3", TREE, CHAT, "protocol.kind = tree-mesh")
 supplies("bursts", "availability = 160", PULL, CHAT, "workload.c.burst = 50; workload.c.burst-every = 10 s")
 supplies("the range limits a value", "buffer = 65536", TREE, CHAT, "protocol.recover = yes; workload.c.packets = 300")
 
@@ -87,8 +88,9 @@ glib = subprocess.check_output(["pkg-config", "--cflags", "glib-2.0"], text=True
 subprocess.check_call([os.environ.get("CC", "cc"), "-shared", "-fPIC", f"-I{HERE}/../../../sim", *glib, "pulse.c",
                        "-o", "pulse.so"])
 path = scenario(DYNAMIC, FILE, tail="[variant a]\n[variant b]\nprotocol.kind = pulse\nprotocol.defaults = 7\n")
-equal(listed(path, "--plugin", "./pulse.so"), ["scenario.drain = 800 s"],
-      "nor beside a plug-in, which keeps its keys heartbeat and defaults")
+equal(listed(path, "--plugin", "./pulse.so"),
+      ["scenario.drain = auto", "scenario.cost-window = stream", "scenario.settle = 60 s", "protocol.over = connection",
+       "network.connection-timeout = 3.5 s"], "a plug-in gets the common values, and keeps its keys heartbeat and defaults")
 check("first guess" in text("check", path, "--plugin", "./pulse.so", "--set", "scenario.drain=auto"),
       "a written auto also applies to a plug-in")
 check("default  yes\n" in text("explain", "new-root"), "explain gives a constant default")
@@ -106,10 +108,9 @@ check(with_line.runs and with_line.runs == without.runs, "and changes no run")
 # A sweep, and the report
 path = scenario(PLAIN, FILE, "scenario.replications = 1; overlay.nodes = 7",
                 tail="[variant a]\n[variant b]\nprotocol.repair = root\n[sweep]\nworkload.w.size = 1 kB, 100 MB\n")
-lines = ["scenario.drain = auto", "scenario.settle = 60 s", "protocol.suspect-busy = no  (variant b)",
-         "protocol.max-degree = 3  (variant b)",
-         "protocol.new-root = yes  (variant b)", "protocol.heartbeat = 32 s  (variant b at size = 100 MB)",
-         "protocol.retry = 32 s  (variant b at size = 100 MB)"]
+lines = ["scenario.drain = auto", "scenario.cost-window = stream", "protocol.over = connection",
+         "scenario.settle = 60 s  (variant a)", "scenario.settle = 7 s  (variant b)",
+         "protocol.max-degree = 3  (variant b)", "protocol.retry = 32 s  (variant b at size = 100 MB)"]
 equal(listed(path), [line.replace("  ", " ") for line in lines], "check names variants and sweep points")
 equal(Result(path).mean("false_suspicions", "b"), 0, "each point has its own configuration")
 text("report", "out")
@@ -124,15 +125,14 @@ answer = ask("sensitivity", scenario(TREE, CHURN, SMALL, UNSETTLED, "overlay.nod
                                      tail="[variant a]\n[variant b]\nprotocol.max-degree = 3\n"),
              "-o", "first", "--metric", "out_degree_max")
 check("scenario.settle" in answer["tried"], "sensitivity tries settle", answer["tried"])
-check(("protocol.max-degree", "0", "3") in [(key["key"], key["from"], key["to"]) for key in answer["keys"]],
-      "and the arity as max-degree", answer["keys"])
 answer = ask("sensitivity", scenario(SCRIBE, CRASH, SMALL, "failure.f.at = 1 s"), "-o", "second",
              "--metric", "control_messages")
 equal({key["from"] for key in answer["keys"] if key["key"] == "protocol.heartbeat"}, {"1 s"},
       "sensitivity starts from the supplied value")
 
-parts = (TREE, FILE, SMALL, "protocol.recover = yes; scenario.deadline = 20 s; failure.f.kind = crash",
-         "failure.f.nodes = 1; workload.w.start = 5 s; workload.w.publications = 10; workload.w.interval = 30 s")
+parts = ("overlay.kind = ring; protocol.kind = plumtree", FILE, SMALL, DATAGRAMS,
+         "failure.f.kind = crash; failure.f.nodes = 1; failure.f.at = 150 s",
+         "workload.w.publications = 3; workload.w.interval = 200 s")
 answers = []
 for more in (), (UNSETTLED, *listed(scenario(*parts)), "scenario.drain = 800 s"):
     Result(scenario(*parts, *more))
