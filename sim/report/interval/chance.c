@@ -4,6 +4,7 @@
 #include <math.h>
 #include <string.h>
 
+#include "core/distribution.h"
 #include "failure/domains.h"
 #include "failure/link_cut.h"
 #include "model/route.h"
@@ -27,6 +28,15 @@ static const KeyChance harmless_draws[] = {
     { "workload", "interval", CHANCE_PATHS },
     { "workload", "size", CHANCE_PATHS },
     { "group", "members", CHANCE_LAYOUT },
+    { "rpc", "service-time", CHANCE_PER_ITEM },
+    { "rpc-client", "arrivals", CHANCE_PER_ITEM },
+    { "producer", "arrivals", CHANCE_PER_ITEM },
+    { "producer", "size", CHANCE_PER_ITEM },
+    { "consumer", "service-time", CHANCE_PER_ITEM },
+    { "socket-client", "arrivals", CHANCE_PER_ITEM },
+    { "socket-client", "think-time", CHANCE_PER_ITEM },
+    { "socket-server", "accept-delay", CHANCE_PER_ITEM },
+    { "socket-server", "read-delay", CHANCE_PER_ITEM },
     { NULL, NULL, CHANCE_NONE },
 };
 
@@ -76,14 +86,26 @@ static Chance chance_of_latency(const Section *network, const char *text)
     return is_given ? CHANCE_NONE : CHANCE_PATHS;
 }
 
+/* One value of a power law can outweigh all others of its run. */
+static bool is_power_law(const Param *param, const char *text)
+{
+    Distribution law = { 0 };
+    Unit unit = param->type == PARAM_SIZE_LAW ? UNIT_SIZE : UNIT_TIME;
+    bool is_pareto = distribution_parse(text, unit, "", &law, NULL) && law.kind == LAW_PARETO;
+    distribution_clear(&law);
+    return is_pareto;
+}
+
 static unsigned chance_of_draw(const Section *section, const Param *param, const char *text)
 {
     if (is_section(section, "network") && g_str_equal(param->name, "latency"))
         return chance_of_latency(section, text);
     if (!value_is_drawn(param, text) || is_section(section, "scenario"))
         return CHANCE_NONE;
-    if (param->type != PARAM_LOSS)
-        return listed(harmless_draws, section, param, CHANCE_DECIDES);
+    if (param->type != PARAM_LOSS) {
+        Chance chance = listed(harmless_draws, section, param, CHANCE_DECIDES);
+        return chance == CHANCE_PER_ITEM && is_power_law(param, text) ? CHANCE_DECIDES : chance;
+    }
 
     bool is_independent = isfinite(value_constant(text)) || value_is_looked_up(text);
     return CHANCE_DAMAGE | (is_independent ? CHANCE_LOSS : CHANCE_DECIDES);
@@ -450,8 +472,10 @@ static unsigned chance_of_kind(const RunSet *runs, const Section *section)
         return is_built_in(written_kind(section)) ? CHANCE_NONE : CHANCE_DECIDES;
     if (is_section(section, "link"))
         return kind_always_has(setting_overlay(runs->setting), TRAIT_NOT_RANDOM) ? CHANCE_NONE : CHANCE_HAZARD;
-    if (is_section(section, "rpc-client") && (blocks_at_random(section) || draws_servers(section)))
+    if (is_section(section, "rpc-client") && blocks_at_random(section))
         return CHANCE_DECIDES;
+    if (is_section(section, "rpc-client") && draws_servers(section))
+        return CHANCE_PER_ITEM | CHANCE_HAZARD;
 
     static const char *const without_hazard[] = { "scenario", "network", "group", NULL };
     return g_strv_contains(without_hazard, section->kind) ? CHANCE_NONE : CHANCE_HAZARD;
@@ -470,6 +494,11 @@ unsigned chance_of_section(const RunSet *runs, const Section *section)
     return chance_of_kind(runs, section) | chance_of_keys(runs, section);
 }
 
+static bool has_sampled_loss(const RunSet *runs)
+{
+    return runs_total(runs, "packets_lost").value >= FEWEST_EVENTS;
+}
+
 /* What one lost packet can do besides its own damage.  In a closed loop, it can block all later calls. */
 static Chance chance_after_loss(const RunSet *runs, const Section *section)
 {
@@ -478,10 +507,26 @@ static Chance chance_after_loss(const RunSet *runs, const Section *section)
     if (is_section(section, "protocol"))
         return has_value(section, "over", "datagram") && !runs_send_control(runs) ? CHANCE_NONE : CHANCE_STATE;
 
+    /* The runs have shown what a loss does.  But few of them lose the first packet of a subscriber, which then misses
+     * all messages until it has connected. */
+    if (has_sampled_loss(runs) && queues_have_room(runs) && !is_section(section, "zmq"))
+        return CHANCE_NONE;
+
     bool is_stateless = !section->type || !section->type->model || is_section(section, "process") ||
                         (is_section(section, "rpc") && has_value(section, "transport", "datagram")) ||
                         (is_section(section, "rpc-client") && has_value(section, "loop", "open"));
     return is_stateless ? CHANCE_NONE : CHANCE_DECIDES;
+}
+
+/* A client with spread = pick-first stays with the next server after a single failed attempt. */
+static bool may_lack_move(const RunSet *runs, const Section *section, unsigned chance)
+{
+    if (!is_section(section, "rpc-client") || !has_value(section, "spread", "pick-first"))
+        return false;
+
+    double failed = runs_total(runs, "rpc_deadline_exceeded").value + runs_total(runs, "rpc_retries").value;
+    bool may_time_out = chance & (CHANCE_PER_ITEM | CHANCE_JITTER) && !timeouts_are_far(runs) && failed < FEWEST_EVENTS;
+    return may_time_out || (chance & CHANCE_LOSS && !has_sampled_loss(runs));
 }
 
 static bool reconnects_at_random(const Section *section)
@@ -511,6 +556,8 @@ unsigned chance_of_setting(const RunSet *runs)
             chance |= chance_after_loss(runs, setting->sections->pdata[i]);
         if (chance & (CHANCE_FAILURE | CHANCE_LATE_START) && reconnects_at_random(setting->sections->pdata[i]))
             chance |= CHANCE_DECIDES;
+        if (may_lack_move(runs, setting->sections->pdata[i], chance))
+            chance |= CHANCE_DECIDES | CHANCE_MOVES;
     }
-    return chance;
+    return chance & CHANCE_PER_ITEM && !queues_have_room(runs) ? chance | CHANCE_DECIDES : chance;
 }

@@ -28,6 +28,9 @@ typedef enum {
     CHANCE_LOSS = 1 << 8, /* independent loss, which costs single publications or calls */
     CHANCE_SET = 1 << 9,  /* the members of a node set that no other section uses */
 
+    /* Draws for each call or message.  They decide a run only if a queue can grow until it meets a timeout. */
+    CHANCE_PER_ITEM = 1 << 19,
+
     /* Hazards */
     CHANCE_HAZARD = 1 << 10,
     CHANCE_FAILURE = 1 << 11,
@@ -40,6 +43,7 @@ typedef enum {
     CHANCE_RELAYS = 1 << 16,  /* calls or messages pass through other nodes of the overlay */
     CHANCE_DELAYS = 1 << 17,  /* a failure draws once which nodes it delays */
     CHANCE_EXTENT = 1 << 18,  /* and how many, because it hits whole domains or places */
+    CHANCE_MOVES = 1 << 20,   /* a rare timeout sends all later calls to another server, and the runs may lack it */
 } Chance;
 
 unsigned chance_of_setting(const RunSet *runs);

@@ -275,6 +275,14 @@ static bool takes_fastest_path(const Ini *setting)
            kind_always_has(setting_overlay(setting), TRAIT_NO_CHOICE_OF_TREE);
 }
 
+/* True if calls or messages go straight to their receivers, and no latency that chance may draw makes them all late.
+ * Where a loss or a failure explains the slowest calls, the median shows the latency. */
+static bool any_path_serves(const RunSet *runs, unsigned chance)
+{
+    bool tail_is_damage = chance & (CHANCE_LOSS | CHANCE_FAILURE);
+    return !(chance & CHANCE_RELAYS) && (timeouts_are_far(runs) || (tail_is_damage && servers_are_idle(runs)));
+}
+
 Exposure exposure_of_runs(const RunSet *runs, const GArray *risks)
 {
     unsigned chance = chance_of_setting(runs);
@@ -300,10 +308,12 @@ Exposure exposure_of_runs(const RunSet *runs, const GArray *risks)
         .has_random_damage = chance & CHANCE_DAMAGE || may_lose_site,
         .has_random_set = chance & CHANCE_SET,
         .repairs = chance & CHANCE_REPAIR,
-        .draw_decides_run = decides || (draws_paths && has_hazard),
-        .may_hit_relay = chance & CHANCE_TARGETS || (may_lose_site && of_runs.behind >= 1) ||
-                         (has_failures && chance & CHANCE_RELAYS && (decides || draws_paths)),
+        .draw_decides_run = decides || (draws_paths && has_hazard && !any_path_serves(runs, chance)),
+        .may_hit_relay =
+            chance & CHANCE_TARGETS || (may_lose_site && of_runs.behind >= 1) ||
+            (has_failures && chance & CHANCE_RELAYS && (decides || draws_paths || chance & CHANCE_PER_ITEM)),
         .may_delay_many = chance & CHANCE_EXTENT || (chance & CHANCE_DELAYS && !takes_fastest_path(runs->setting)),
+        .may_lack_move = chance & CHANCE_MOVES,
         .is_sampled = is_sampled(runs, chance),
         .may_have_bottleneck = !kind_always_has(overlay, TRAIT_ONE_COMPONENT),
         .loses_all = loses_all(runs->setting),

@@ -62,6 +62,7 @@ typedef struct Exposure {
     bool draw_decides_run;    /* a single random draw may harm a receiver for a whole run */
     bool may_hit_relay;       /* chance decides whether a failure hits a node that many deliveries or calls need */
     bool may_delay_many;      /* chance decides whether it delays many receivers, or a relay that no copy overtakes */
+    bool may_lack_move;       /* a rare timeout moves a client to another server, whose times the runs may not show */
     bool is_sampled;          /* all random damage recurs within a run, or is repaired, so the runs show its cost */
     bool may_have_bottleneck; /* a few links may be all that joins two parts of the overlay */
     bool loses_all;           /* the network has a loss of 100 %, and no link has its own */

@@ -10,6 +10,13 @@
 
 #define SAFETY_FACTOR 2
 
+/* The longest wait in a busy queue differs much between the runs. */
+#define QUEUE_SAFETY_FACTOR 4
+
+/* With exponential times, this is also the utilization of one server.  Above it, retransmissions can keep a queue full
+ * once chance has filled it. */
+#define FEW_CALLS_WAIT (1.0 / 3)
+
 /* Returns the copies that were not duplicates, per delivery.  It exceeds 1 if copies came after the deadline, went to
  * relays that are no members, or were parts of a publication. */
 static double first_copies_per_delivery(const RunSet *runs)
@@ -49,6 +56,66 @@ bool end_is_far(const RunSet *runs)
     double drain = value_constant(written_or_default(scenario, "drain"));
     bool is_far = drain >= SAFETY_FACTOR * runs_max(runs, "latency_max_ms") * SIM_MS;
     return has_value(scenario, "drain", "auto") || (is_far && runs_mean(runs, "delivery_ratio") == 1);
+}
+
+/* ---- calls and messages ---- */
+
+/* The times after which a call or message is given up or repeated. */
+static const struct {
+    const char *section, *key;
+    bool only_repeats;
+} timeouts[] = {
+    { "amqp-queue", "message-ttl", false },
+    { "broker", "ack-timeout", false },
+    { "producer", "ttl", false },
+    { "rpc-client", "attempt-timeout", false },
+    { "rpc-client", "deadline", false },
+    { "rpc-client", "hedge-after", true },
+    { "rpc-client", "retry-interval", true },
+    { "scenario", "duration", false },
+    { "socket-client", "receive-timeout", false },
+    { "zmq", "timeout", false },
+};
+
+/* Returns ns; infinity if there is none. */
+static double shortest_timeout(const Ini *setting, bool with_repetitions)
+{
+    double shortest = INFINITY;
+    for (guint i = 0; i < setting->sections->len; i++) {
+        const Section *section = setting->sections->pdata[i];
+        for (size_t k = 0; k < G_N_ELEMENTS(timeouts); k++) {
+            if (!is_section(section, timeouts[k].section) || (timeouts[k].only_repeats && !with_repetitions))
+                continue;
+
+            double timeout = value_constant(written_or_default(section, timeouts[k].key));
+            if (timeout > 0)
+                shortest = fmin(shortest, timeout);
+        }
+    }
+    return shortest;
+}
+
+static bool completes_within(const RunSet *runs, const char *percentile, double timeout)
+{
+    return !ini_has_kind(runs->setting, "workload") && runs_max(runs, "completion_growing") == 0 &&
+           SAFETY_FACTOR * runs_max(runs, percentile) * SIM_MS <= timeout;
+}
+
+bool timeouts_are_far(const RunSet *runs)
+{
+    return completes_within(runs, "completion_p99_ms", shortest_timeout(runs->setting, true));
+}
+
+bool servers_are_idle(const RunSet *runs)
+{
+    return runs_max(runs, "rpc_waited_share") <= FEW_CALLS_WAIT &&
+           completes_within(runs, "completion_p50_ms", shortest_timeout(runs->setting, false));
+}
+
+bool queues_have_room(const RunSet *runs)
+{
+    double timeout = shortest_timeout(runs->setting, true) * SAFETY_FACTOR / QUEUE_SAFETY_FACTOR;
+    return completes_within(runs, "completion_p99_ms", timeout) || servers_are_idle(runs);
 }
 
 /* ---- upper bounds of the demand, in the unit of the limit ---- */

@@ -14,3 +14,15 @@ bool end_is_far(const RunSet *runs);
 
 /* The same for the deadline of publications; true if there is none. */
 bool deadline_is_far(const RunSet *runs);
+
+/* ---- calls and messages; these are false for a setting with publications ---- */
+
+/* True if 99 % of them took at most half of the shortest timeout or lifetime in every run, and no time kept growing. */
+bool timeouts_are_far(const RunSet *runs);
+
+/* True if most calls found their server free in every run, and half of them took at most half of the shortest timeout.
+ * Late calls are then late by themselves, and their repetitions do not swamp a server. */
+bool servers_are_idle(const RunSet *runs);
+
+/* True if the servers are idle in this sense, or 99 % took at most a quarter of the shortest timeout. */
+bool queues_have_room(const RunSet *runs);

@@ -244,6 +244,8 @@ static char *reason_text(const Expect *expect, const Doubt *doubt)
         return g_strdup("a rare run can be far slower than the interval shows");
     if (observed->count < 2)
         return g_strdup("a single run gives no proof");
+    if (isnan(observed->low))
+        return g_strdup("so few runs may lack the timeout that moves a client to another server");
     if (doubt->runs_needed > 0)
         return delivery_support_text(observed, goal->value, 0);
 

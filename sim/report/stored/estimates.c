@@ -84,15 +84,18 @@ static CellEstimates cell_compute(const Samples *samples, guint variant, guint p
     const char *name = samples_metric(samples, metric);
     g_autoptr(GArray) runs = samples_runs(samples, variant, point, metric);
     CellEstimates cell = { .trials = runs_trials(name, runs) };
-    Exposure exposure = cell.trials > 0 ? samples_exposure(samples, variant, point, name) : (Exposure){ 0 };
+    Exposure exposure = cell.trials > 0 ? samples_exposure(samples, variant, point, name)
+                                        : validity_of(samples, variant, point)->exposure;
     if (time_metric_find(name)) /* a ratio can be exact although the times are random */
         exposure.is_deterministic &= row_is_deterministic(samples, variant, point);
 
     cell.mean = runs_estimate(name, runs, false, &exposure, SAMPLES_CONFIDENCE);
     cell.pooled = runs_estimate(name, runs, true, &exposure, SAMPLES_CONFIDENCE);
     RowId row = { variant, point };
-    if (percentile_is_pooled(samples, row, name))
-        cell.mean = cell.pooled = percentile_of_runs(samples, row, name, runs, cell.mean, SAMPLES_CONFIDENCE);
+    if (percentile_is_pooled(samples, row, name)) {
+        Estimate percentile = percentile_of_runs(samples, row, name, runs, cell.mean, SAMPLES_CONFIDENCE);
+        cell.mean = cell.pooled = estimate_unless_client_may_move(name, percentile, &exposure);
+    }
     cell.mean.few_runs = cell.pooled.few_runs = validity_of(samples, variant, point)->runs_needed > 0;
 
     bool is_bound = row_bound(samples, row, name) != BOUND_NONE;
