@@ -87,12 +87,16 @@ static bool concerns_any(const Section *section, GPtrArray *names)
     const Entry *entry =
         is_plot || g_str_equal(section->kind, "expect") ? section_entry(section, is_plot ? "at" : "where") : NULL;
     g_auto(GStrv) conditions = parse_list(entry ? entry->value : "");
+    guint named = 0;
+    bool selects = false;
     for (char **condition = conditions; *condition; condition++) {
         g_autofree char *name = case_named_by(*condition);
-        if (g_ptr_array_find_with_equal_func(names, name ? name : *condition, g_str_equal, NULL))
-            return true;
+        named += name != NULL;
+        selects |= g_ptr_array_find_with_equal_func(names, name ? name : *condition, g_str_equal, NULL);
     }
-    return false;
+
+    /* A goal with two cases stays, so that its error is reported. */
+    return selects && (is_plot || named < 2);
 }
 
 static void keep_case(Ini *file, const char *name, Faults *faults)

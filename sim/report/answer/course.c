@@ -2,8 +2,8 @@
 /* Describes a column over the whole sweep, with one line for each series:
  *
  *     Delivered, by nodes crashed from 0 % to 50 %:
- *       tree  falls from 100.0 % to 10.8 %
- *       mesh  falls from 100.0 % to 99.6 %
+ *       tree  falls from 100.0 % to 10.8 %; at least 99 % at 0 %
+ *       mesh  falls from 100.0 % to 99.6 %; at least 99 % throughout
  *       Proven to lead: mesh from 10 % on. */
 #include <math.h>
 
@@ -180,10 +180,30 @@ static void append_best(Course *course, const Best *best)
     }
 }
 
+/* Says where a value that looks better comes from failed calls or messages. */
+static void append_failing(Course *course)
+{
+    const Series *series = course->out.series;
+    g_autoptr(GArray) ranking = ranking_new(course->overview, course->column, series->rows);
+    g_autofree bool *fails = g_new0(bool, series->rows->len);
+    bool has_any = false;
+    for (guint i = 0; i < series->rows->len; i++) {
+        for (guint k = 0; k < ranking->len; k++)
+            if (ranking_at(ranking, k)->row.point == row_at(course, i).point)
+                fails[i] = g_strcmp0(ranking_at(ranking, k)->reason, COMPLETES_LESS) == 0;
+        has_any |= fails[i];
+    }
+    if (!has_any)
+        return;
+
+    g_string_append(course->out.text, "; " COMPLETES_LESS);
+    series_append_places(&course->out, fails);
+}
+
 static void append_first_enough(Course *course)
 {
     for (guint i = 0; i < course->out.series->rows->len; i++) {
-        if (!(number_at(course, i) >= OVERVIEW_NEARLY_ALL - 1e-12))
+        if (!overview_is_nearly_all(number_at(course, i)))
             continue;
 
         if (i > 0) {
@@ -194,9 +214,30 @@ static void append_first_enough(Course *course)
     }
 }
 
+/* Says under which conditions a series delivers nearly all. */
+static void append_border(Course *course)
+{
+    guint count = course->out.series->rows->len;
+    g_autofree bool *is_enough = g_new(bool, count);
+    bool has_any = false;
+    bool has_bound = false;
+    for (guint i = 0; i < count; i++) {
+        is_enough[i] = overview_is_nearly_all(number_at(course, i));
+        has_any |= is_enough[i];
+        has_bound |=
+            overview_cell(course->overview->samples, course->column, row_at(course, i)).marks & MARKS_LOWER_BOUND;
+    }
+    if (!has_any && has_bound)
+        return;
+
+    g_string_append(course->out.text, has_any ? "; at least 99" NO_BREAK "%" : "; never 99" NO_BREAK "%");
+    if (has_any)
+        series_append_places(&course->out, is_enough);
+}
+
 /* ---- lines ---- */
 
-static char *course_text(const Overview *overview, const OverviewColumn *column, const Series *series)
+static char *course_text(const Overview *overview, const OverviewColumn *column, const Series *series, bool has_border)
 {
     Course course = { overview, column, { overview->study, series, g_string_new(""), false } };
     guint first = 0;
@@ -215,10 +256,14 @@ static char *course_text(const Overview *overview, const OverviewColumn *column,
                     has_best && best.is_inside);
     if (has_best)
         append_best(&course, &best);
+    if (has_best && best.passes_over_some)
+        append_failing(&course);
 
     append_gaps(&course);
     if (overview->study->axis_is_design && column_is_success(column) && !overview->samples->goal_rows)
         append_first_enough(&course);
+    if (has_border && first < end)
+        append_border(&course);
 
     /* The lines on a goal have said it. */
     if (!overview->samples->goal_rows)
@@ -240,10 +285,12 @@ void course_add(Document *document, const Overview *overview, const OverviewColu
         return;
     }
 
+    bool has_border = !study->axis_is_design && column_is_success(column) && !overview->samples->goal_rows &&
+                      overview_crosses_level(overview, column);
     g_autoptr(GPtrArray) texts = g_ptr_array_new_with_free_func(g_free);
     for (guint s = 0; s < study->series->len; s++) {
         const Series *series = study->series->pdata[s];
-        g_ptr_array_add(texts, study->axis ? course_text(overview, column, series)
+        g_ptr_array_add(texts, study->axis ? course_text(overview, column, series, has_border)
                                            : answer_value(overview, column, series_row(series, 0)));
     }
 

@@ -7,7 +7,10 @@ enum { MAX_QUOTED = 6 };  /* variants in one line */
 enum { MAX_SERIES = 12 }; /* lines that a reader can still compare */
 enum { MARKS_GROWING = 1U << MARK_GROWING | 1U << MARK_BACKLOG | 1U << MARK_QUEUEING };
 
+#define NOTABLE_RATIO (4.0 / 3) /* by which values must differ to get a line that nobody has asked for */
+
 #define STILL_GROWING "still growing"
+#define COMPLETES_LESS "completes less"
 #define OMITS_TRAFFIC "headers and retransmissions left out"
 
 /* ---- ranking.c ---- */
@@ -81,6 +84,13 @@ bool answer_word_is_name(const Overview *overview, const char *word);
 
 /* Lists at most MAX_QUOTED texts, and then "others". */
 char *answer_list(const GPtrArray *texts);
+
+/* ---- burdens.c ---- */
+
+/* Returns a new OverviewColumn for each burden in which the rows differ, if the table does not show that. */
+GPtrArray *burdens_select(const Overview *overview, const GArray *rows);
+
+Wording burden_wording(const OverviewColumn *column);
 
 /* ---- quote_line.c ---- */
 

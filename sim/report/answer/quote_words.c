@@ -34,10 +34,10 @@ guint group_count_periods(const Samples *samples, const GArray *group)
 static Wording wording_of_share(const Samples *samples, const char *metric, const GArray *group)
 {
     Wording words = { "Delivery", "", { "delivers", "deliver" }, "", "", " of the receivers" };
-    if (g_str_equal(metric, headline_metric(samples))) {
+    if (g_str_equal(metric, overview_delivery(samples))) {
         words.verb = (Verb){ "reaches", "reach" };
         if (group_count_periods(samples, group) == group->len)
-            words.rest = interned("%s of publications sent %s", words.rest, failure_period_words(samples));
+            words.rest = interned("%s of publications sent %s", words.rest, overview_period(samples));
         return words;
     }
 
@@ -89,6 +89,8 @@ static Wording wording_of_metric(const Samples *samples, const char *metric, con
 
 Wording answer_wording(const Samples *samples, const OverviewColumn *column, const GArray *group, bool follows_share)
 {
+    if (column->is_burden)
+        return burden_wording(column);
     if (column->kind == OVERVIEW_METRIC)
         return wording_of_metric(samples, column->metric, group);
 

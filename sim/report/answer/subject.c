@@ -5,22 +5,10 @@
 #include "report/stored/headline.h"
 #include "report/stored/look_up.h"
 #include "report/stored/settings.h"
-#include "scenario/ini.h"
 #include "scenario/look.h"
 #include "scenario/quantity.h"
 
 enum { MAX_PLOTTED = 4 }; /* a name can stand for a metric of each of many sections */
-
-static void add_goals(const Samples *samples, GArray *found)
-{
-    const GPtrArray *sections = settings_file(samples)->sections;
-    for (guint i = 0; i < sections->len; i++) {
-        const Section *section = sections->pdata[i];
-        const Entry *metric = g_str_equal(section->kind, "expect") ? section_entry(section, "metric") : NULL;
-        if (metric)
-            (void)look_up_stored(samples, metric->value, found);
-    }
-}
 
 static void add_recovery(const Samples *samples, GArray *found)
 {
@@ -45,7 +33,7 @@ static void add_plotted(const Samples *samples, GArray *found)
         if (!g_str_equal(*name, "delivery_ratio"))
             (void)look_up_stored(samples, *name, found);
         else if (!has_recovery)
-            (void)look_up_stored(samples, headline_metric(samples), found);
+            (void)look_up_stored(samples, overview_delivery(samples), found);
     }
 
     g_autofree char *argument = NULL;
@@ -59,8 +47,8 @@ static void add_plotted(const Samples *samples, GArray *found)
 GArray *subject_metrics(const Samples *samples)
 {
     GArray *found = choice_answer(samples);
-    if (samples->goal_rows)
-        add_goals(samples, found);
+    for (const char **metric = samples->goal_metrics; metric && *metric; metric++)
+        (void)look_up_stored(samples, *metric, found);
     if (!found->len)
         add_plotted(samples, found);
     return found;

@@ -7,7 +7,7 @@
 #include "report/judge/proof.h"
 #include "report/stored/lower_bound.h"
 
-static bool is_goal(const Expect *expect)
+bool expectation_is_goal(const Expect *expect)
 {
     const MetricName *declared = measure_find(expect->metric);
     if (!declared || expect->of || expect->where || expect->against)
@@ -18,12 +18,13 @@ static bool is_goal(const Expect *expect)
     return declared->better == BETTER_LOWER && (expect->op == EXPECT_LE || expect->op == EXPECT_LT);
 }
 
-static bool has_only_goals(const Plan *plan)
+static GPtrArray *goals_of(const Plan *plan)
 {
+    GPtrArray *goals = g_ptr_array_new();
     for (guint i = 0; i < plan->expects->len; i++)
-        if (!is_goal(plan->expects->pdata[i]))
-            return false;
-    return plan->expects->len > 0;
+        if (expectation_is_goal(plan->expects->pdata[i]))
+            g_ptr_array_add(goals, plan->expects->pdata[i]);
+    return goals;
 }
 
 static GoalRow judge_goal(const Plan *plan, guint index, const Samples *samples, RowId row)
@@ -68,18 +69,26 @@ static GoalRow combine(GoalRow first, GoalRow second)
 void goal_rows_judge(const Plan *plan, Samples *samples)
 {
     g_clear_pointer(&samples->goal_rows, g_free);
+    g_clear_pointer(&samples->goal_metrics, g_free);
 
     /* A search has left rows without runs, and has its own verdicts. */
-    if (!has_only_goals(plan) || inventory_is_of_search(samples->db))
+    g_autoptr(GPtrArray) goals = goals_of(plan);
+    if (!goals->len || inventory_is_of_search(samples->db))
         return;
+
+    Plan without_claims = *plan;
+    without_claims.expects = goals;
+    samples->goal_metrics = g_new0(const char *, goals->len + 1);
+    for (guint goal = 0; goal < goals->len; goal++)
+        samples->goal_metrics[goal] = g_intern_string(((const Expect *)goals->pdata[goal])->metric);
 
     guint points = samples->points->len, count = samples->variants->len * points;
     samples->goal_rows = g_new(GoalRow, count);
     for (guint i = 0; i < count; i++) {
         RowId row = { i / points, i % points };
-        GoalRow all = judge_goal(plan, 0, samples, row);
-        for (guint goal = 1; goal < plan->expects->len; goal++)
-            all = combine(all, judge_goal(plan, goal, samples, row));
+        GoalRow all = judge_goal(&without_claims, 0, samples, row);
+        for (guint goal = 1; goal < goals->len; goal++)
+            all = combine(all, judge_goal(&without_claims, goal, samples, row));
         samples->goal_rows[i] = all;
     }
 }

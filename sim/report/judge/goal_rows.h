@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* One verdict per row on all goals together.  Here, a goal is an [expect] that sets a limit on the better side of its
- * metric, for all rows.  Any other [expect] is a claim about some rows, and then the rows get no verdicts. */
+ * metric, for all rows.  Any other [expect] is a claim about some rows, and has no part in these verdicts. */
 #pragma once
 #include "report/judge/expectation.h"
 
@@ -17,11 +17,13 @@ typedef enum {
 typedef struct GoalRow {
     GoalOutcome outcome;
     bool is_proven;
-    guint goal;      /* index of the [expect] with this outcome; 0 for OUTCOME_MET and OUTCOME_MET_SO_FAR */
+    guint goal;      /* index among the goals of that with this outcome; 0 for OUTCOME_MET and OUTCOME_MET_SO_FAR */
     double coverage; /* for OUTCOME_MET_IN_PART: the share of the cases; else NaN */
 } GoalRow;
 
-/* Sets samples->goal_rows.  expectation_judge() calls it. */
+bool expectation_is_goal(const Expect *expect);
+
+/* Sets samples->goal_rows and goal_metrics.  expectation_judge() calls it. */
 void goal_rows_judge(const Plan *plan, Samples *samples);
 
 static inline const GoalRow *goal_row(const Samples *samples, RowId row)

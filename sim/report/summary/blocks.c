@@ -181,7 +181,7 @@ Document *summary_document(const Summary *summary, const GArray *verdicts, const
 
     summary_add_tables(document, summary, summary->tables->len > 1);
     traffic_add_to_document(document, samples);
-    goals_add_sentence(document, samples, verdicts);
+    goals_add_sentence(document, samples, verdicts, true);
     add_next_commands(document, samples, directory, files);
     return document;
 }

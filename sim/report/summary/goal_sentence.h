@@ -8,7 +8,7 @@
 #include "report/document/document.h"
 #include "report/judge/expectation.h"
 
-/* Needs samples->goal_rows, and the `verdicts` of the same expectation_judge(). */
+/* Needs samples->goal_rows, and the `verdicts` on the goals from the same expectation_judge(). */
 void goal_add_lines(Document *document, const Samples *samples, const GArray *verdicts);
 
 /* Returns a limit with all its digits, without the unit of `scale`.  Free it. */

@@ -4,8 +4,9 @@
 #include "report/document/document.h"
 #include "report/stored/samples.h"
 
-/* Says which rows meet the goals (goal_sentence.h).  Without samples->goal_rows, says how many expectations are met. */
-void goals_add_sentence(Document *document, const Samples *samples, const GArray *verdicts);
+/* Says which rows meet the goals (goal_sentence.h), and then how many other expectations are met, and which fail.
+ * Without `counts_met_claims`, it mentions these others only if one fails. */
+void goals_add_sentence(Document *document, const Samples *samples, const GArray *verdicts, bool counts_met_claims);
 
 /* Lists each with its limit, and the value that decides it. */
 void goals_add_table(Document *document, const Samples *samples, const GArray *verdicts);

@@ -10,6 +10,12 @@
 #define OVERVIEW_HALF 0.5
 #define OVERVIEW_NEARLY_ALL 0.99
 
+/* For a printed share, which has a rounding error. */
+static inline bool overview_is_nearly_all(double share)
+{
+    return share >= OVERVIEW_NEARLY_ALL - 1e-12;
+}
+
 typedef enum {
     OVERVIEW_SHARE, /* the delivered or completed share */
     OVERVIEW_TIME,  /* the time that this share needs to reach a level */
@@ -25,8 +31,13 @@ typedef struct OverviewColumn {
     bool has_difference;  /* beside it; true for the first metric of `answer`, and else for the shares */
     bool is_asked;        /* `answer` names it */
     bool is_goal;         /* a goal names it */
+    bool is_burden;       /* only the answer quotes it, and less is better */
     GHashTable *findings; /* the cache of overview_finding() */
 } OverviewColumn;
+
+/* Returns a copy with an empty cache. */
+OverviewColumn *overview_column_new(OverviewColumn column);
+void overview_column_free(OverviewColumn *column);
 
 typedef struct {
     const Samples *samples;
@@ -44,12 +55,24 @@ typedef struct {
     Pairing *pairings;
 } Overview;
 
+/* headline_metric(), or the ratio after the failure if the source is down during all of it in all rows. */
+const char *overview_delivery(const Samples *samples);
+
+/* If that ratio is of a failure: when its publications were sent, such as "during the failure". */
+const char *overview_period(const Samples *samples);
+
 /* The delivered or completed share of all senders together; NULL if the study has none. */
 const char *overview_share(const Samples *samples);
 
 Overview *overview_new(const Comparison *comparison);
 void overview_free(Overview *overview);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC(Overview, overview_free)
+
+/* Returns the first column of a metric, or NULL. */
+OverviewColumn *overview_find_column(const Overview *overview, const char *metric);
+
+/* True if a series has at least OVERVIEW_NEARLY_ALL of a share in some rows, and less in others. */
+bool overview_crosses_level(const Overview *overview, const OverviewColumn *share);
 
 static inline RowId group_row(const GArray *group, guint index)
 {

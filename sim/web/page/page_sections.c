@@ -64,6 +64,16 @@ static void add_warnings(const Page *page)
         document_paragraph(page->document, "%s", *note);
 }
 
+static void add_setup(const Page *page)
+{
+    document_section(page->document, "Set-up", false);
+    setup_add_to_document(page->document, page->samples);
+    add_warnings(page);
+    page_add_definitions(page);
+}
+
+/* ---- results ---- */
+
 static bool misses_goal(const Page *page)
 {
     for (guint i = 0; page->verdicts && i < page->verdicts->len; i++)
@@ -71,18 +81,6 @@ static bool misses_goal(const Page *page)
             return true;
     return false;
 }
-
-static void add_setup(const Page *page)
-{
-    document_section(page->document, "Set-up", false);
-    setup_add_to_document(page->document, page->samples);
-    add_warnings(page);
-    if (misses_goal(page) && !page->samples->goal_rows && !inventory_is_of_search(page->samples->db))
-        goals_add_sentence(page->document, page->samples, page->verdicts);
-    page_add_definitions(page);
-}
-
-/* ---- results ---- */
 
 static void add_goals(const Page *page)
 {
@@ -205,8 +203,8 @@ void page_add_sections(const Page *page)
 
     page_add_question(page);
     document_section(page->document, "Answer", false);
-    if (page->samples->goal_rows)
-        goals_add_sentence(page->document, page->samples, page->verdicts);
+    if (!inventory_is_of_search(page->samples->db))
+        goals_add_sentence(page->document, page->samples, page->verdicts, false);
     if (compares)
         add_answer(page, &comparison);
     add_setup(page);

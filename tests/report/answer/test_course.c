@@ -39,7 +39,7 @@ static void a_direction_needs_evidence(void)
           "*: rises from 10.0 ms to >30.0 ms; overloaded from nodes = 5 on." },
         { LATENCY NODES(MEAN(10), MEAN(20), MEAN(30) OVERLOADED) GOAL(latency_mean_ms, le, 15), "!*overloaded*" },
         { NODES("delivery_ratio: 1*5", "delivery_ratio: 1*5", "delivery_ratio: 0.5*5" PENDING),
-          "*: goes from 100.0 % to >50.0 %." },
+          "*: goes from 100.0 % to >50.0 %; at least 99 % up to nodes = 5." },
     };
     EACH_ROW (row, rows)
         check_description(row, describe);

@@ -21,7 +21,9 @@ CONDITIONS = ["", "[network] loss = 5 %; ", "[sweep] network.loss = 1 %, 2 %, 5 
               "[failure f] kind = crash; at = 1.55 s; [sweep] failure.f.fraction = 10 %, 30 %; ",
               "[failure f] kind = crash; at = 1.55 s; nodes = 0; recover-after = 0.5 s; ",
               "[sweep] network.upload = 200 kbit/s, 10 Mbit/s; ", "[network] upload = 200 kbit/s; "]
-LABELS = {"deliver": "Delivery", "time to 50": "Speed", "time to 99": "Tail", "inter": "Interruption", "bytes": "Cost"}
+LABELS = {"deliver": "Delivery", "time to 50": "Speed", "time to 99": "Tail", "inter": "Interruption", "bytes": "Cost",
+          "latency": "Time"}
+BURDENS = {"Busiest node", "Duplicates"}  # the table has no column for them
 NAMES = [f"design-{letter}" for letter in "abcdefgh"]
 BASE = ("[network] latency = uniform(10 ms, 100 ms); [overlay] nodes = 24; "
         "[workload w] interval = 100 ms; publications = 30; ")
@@ -61,7 +63,7 @@ def check_answer(document):
     rows = [[cell.replace("!", "") for cell in row] for row in answer.table.rows if not name or f" {row[0]}" in title]
 
     # A sweep describes its subject above.  Another column without a line must say nothing.
-    lines = dict(point.lines)
+    lines = {label: re.sub("^latency.*?: ", "", line) for label, line in point.lines if label not in BURDENS}
     for column in columns:
         heading = answer.table.headings[column]
         label = next(label for start, label in LABELS.items() if heading.startswith(start))

@@ -69,10 +69,6 @@ def sizes():
     equal((numbers(lines["Speed"]), numbers(lines["Tail"])), ([50, 30 * 50, 30], [50, 59 * 50, 59]),
           "a star needs one hop, and a chain 30 or 59")
 
-    answer = by_hand("[metric bytes_per_byte] of = duplicates; per = publications; "
-                     "[variant a] [variant b]")
-    check("per byte delivered" not in answer.text, "a user's metric does not get the words of ours", answer.text)
-
 
 def course(lines):
     """Returns the line of the only series."""
@@ -171,7 +167,7 @@ def subjects():
     answer = by_hand(two + "[sweep] network.latency = 10 ms, 20 ms; [plot p] x = network.latency; y = hops_max")
     equal((answer.blocks[0].lines, answer.table.rows[0][-1]), ({"chain": "stays at 8", "star": "stays at 1"}, "8"),
           "the table gets the column of a plot")
-    equal(list(lines_of(answer)), ["Speed", "Tail"], "beside it, only what differs by a third")
+    equal(list(lines_of(answer)), ["Speed", "Tail", "Busiest node"], "beside it, only what differs by a third")
 
     answer = by_hand("[overlay] kind = star; [scenario] answer = latency_mean_ms, latency_max_ms; "
                      "[variant a] [variant b]")
@@ -254,7 +250,8 @@ def names():
 
 def work():
     """A twentieth of the replies to 500 calls is lost, and so is a twentieth of those to their repetitions."""
-    has(study("payments")["Duplicates"], "^maybe and at-most-once have 0 ", "only one variant repeats a call")
+    has(study("payments")["Duplicates"], "^at-most-once has 0 .*completes less.: maybe 0",
+        "only one variant repeats a call, and another fails instead")
     near(numbers(study("payments")["Duplicates"])[1], 500 / 19, "once for each lost reply", relative=0.2)
     check("Duplicates" not in changed("payments", "loss = 5 %", "loss = 0 %"), "equal rows need no line")
     check("in progress" not in study("payments")["Completed"], "a lost call is not in progress")

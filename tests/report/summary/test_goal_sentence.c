@@ -4,6 +4,7 @@
 #include "report/described.h"
 #include "report/judge/goal_rows.h"
 #include "report/summary/goal_sentence.h"
+#include "report/summary/goals.h"
 #include "world/features/note_topics.h"
 
 #define GOAL(name, metric, op, value) ";[expect " #name "];metric = " #metric ";op = " #op ";value = " #value ";"
@@ -44,7 +45,7 @@ static void describe(Samples *samples, GString *out)
     }
 
     g_autoptr(Document) document = document_new();
-    goal_add_lines(document, samples, verdicts);
+    goals_add_sentence(document, samples, verdicts, false);
     g_autofree char *screen = document_terminal(document, SCREEN_WIDTH, false);
     g_autoptr(GRegex) blanks = g_regex_new("\\s+", 0, 0, NULL);
     g_autofree char *line = g_regex_replace_literal(blanks, screen, -1, 0, " ", 0, NULL);
@@ -66,7 +67,7 @@ static void only_limits_on_the_better_side_are_goals(void)
         { MET FAST "of = a", "none" },
         { MET FAST "against = b", "none" },
         { MET FAST "where = network.loss=0", "none" },
-        { MET FAST GOAL(e, latency_p99_ms, ge, 5), "none" },
+        { MET FAST GOAL(e, latency_p99_ms, ge, 5), "The goal is * at most 100 ms: met (97.0 ms). * Failed: e." },
         { MET META("planned", "4 0 0") FAST, "none" },
     };
     EACH_ROW (row, rows)
