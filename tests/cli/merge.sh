@@ -5,7 +5,7 @@ set -u
 command -v sqlite3 > /dev/null || { echo "1..0 # SKIP no sqlite3 to look into results.db with"; exit 0; }
 . "$(dirname "$0")/functions"
 
-two_variants > two.ini
+two_variants 'replications = 10' > two.ini
 part() { "$BANYAN" run two.ini -o "$1" --set scenario.first-replication="$2" --replications "$3" --format none; }
 part whole 0 6 && part a 0 2 && part b 2 1 && part c 3 3
 outcome $? "each machine runs different replications"

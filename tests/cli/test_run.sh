@@ -73,7 +73,8 @@ echo 5 ms > delays.txt
 sed 's/uniform(10 ms, 100 ms)/empirical(delays.txt)/' two.ini > file.ini
 "$BANYAN" run file.ini -o file-results --replications 1 --format none 2> err
 echo 6 ms > delays.txt
-shows 2 'changed: delays.txt' "results of a changed input file are refused" "$BANYAN" run file.ini -o file-results
+shows 0 '0 of 4 runs reused, because an input file' "a changed input file repeats the runs" \
+    "$BANYAN" run file.ini -o file-results --replications 1
 shows 0 '' "--fresh replaces results of a changed input file" "$BANYAN" run file.ini -o file-results --replications 1 --format none --fresh
 
 "$BANYAN" run two.ini -o cut --replications 4000 --format none 2> err & pid=$!

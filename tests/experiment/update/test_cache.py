@@ -53,8 +53,7 @@ def write_scenario(path, values):
 
 def start(directory, *words):
     return subprocess.Popen([BANYAN, *words], cwd=directory, stdout=subprocess.PIPE, stderr=subprocess.PIPE,
-                            encoding="utf-8", start_new_session=True,
-                            preexec_fn=lambda: signal.signal(signal.SIGINT, signal.SIG_DFL))
+                            encoding="utf-8", start_new_session=True)
 
 
 def tables(command, screen, directory):
@@ -165,7 +164,7 @@ class User:
         assert all(str(copy.relative_to(self.directory)) in notes for copy in self.copies() - copies), "no note"
         self.check_reuse(reusable)
         self.seen["runs from earlier/"] += "from earlier/" in notes
-        if command in ("run", "compare") and self.random.random() < 0.3:
+        if command in ("run", "compare") and self.random.random() < 0.2:
             self.follow_advice(screen, options, notes)
 
     def check_reuse(self, reusable):
@@ -230,13 +229,16 @@ class User:
         self.name = FILES[self.name == FILES[0]]
 
     def step(self):
-        actions = {self.command: 45, self.edit: 30, self.change_file: 4, self.kill: 10, self.two_at_once: 6,
+        actions = {self.command: 36, self.edit: 46, self.change_file: 4, self.kill: 8, self.two_at_once: 4,
                    self.fresh: 2}
         action, = self.random.choices([*actions], actions.values())
         before = self.stored()
         action()
         assert action == self.fresh or before.keys() <= self.stored().keys(), "a finished run is lost"
 
+
+# A test that starts in the background ignores Ctrl-C, and its commands would inherit that.
+signal.signal(signal.SIGINT, signal.default_int_handler)
 
 FIRST = int(os.environ.get("SEED", 0))
 for seed in range(FIRST, FIRST + (10 if SLOW else 1)):

@@ -8,6 +8,7 @@ directory with the same runs.  SEED selects other sequences.
 import functools
 import os
 import random
+import re
 import shutil
 from pathlib import Path
 
@@ -108,6 +109,7 @@ class User:
         self.steps.append(f"ln -s {target} r")
 
     def command(self, choices=(*STORING, *OTHERS)):
+        """Returns False if it is refused.  Results that have moved to another depth no longer find their file."""
         line = self.random.choice(choices)
         if "--fresh" in line:           # otherwise, fewer replications would leave stored runs unused
             self.values["replications"] = 2
@@ -116,19 +118,22 @@ class User:
         backup = contents("backup")
         done = banyan(*line.split())
         self.steps.append(f"{line}: {done.returncode}")
-        assert done.returncode in (0, 3) or "has results of other" in done.stderr, (self.steps, done)
+        assert done.returncode in (0, 3) or re.search("results of (other settings|another scenario)", done.stderr), \
+            (self.steps, done)
         assert contents("backup") == backup, ("a linked file has changed", self.steps)
         for name, sql in self.additions.items():
             assert is_kept("r", sql, name, done.stderr), (sql, self.steps, done)
 
         self.additions = {name: sql for name, sql in self.additions.items() if has_addition("r", sql)}
+        return done.returncode != 2
 
     def sequence(self):
         actions = {self.edit: 3, self.write_file: 3, self.write_database: 1, self.extend_database: 3,
                    self.link_files: 2, self.link_directory: 1, self.command: 3}
         for action in self.random.choices([*actions], actions.values(), k=self.random.randint(5, 11)):
             action()
-        self.command(STORING)
+        while not self.command(STORING):
+            pass
 
     def losses(self):
         found = contents("r")
