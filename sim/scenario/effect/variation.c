@@ -216,10 +216,10 @@ static bool propose_scaled(VariationBuilder *builder, const Key *key, const char
     return any;
 }
 
-/* Returns the value that its rule would supply, or else `declared`. */
+/* Returns the amount that its rule would supply, or else `declared`.  Each declared choice is tried as it is. */
 static const char *fitted_value(const VariationBuilder *builder, const Key *key, const char *declared)
 {
-    if (!key_default(key->param))
+    if (!key_default(key->param) || key->param->type == PARAM_CHOICE)
         return declared;
 
     const Section *section = key->section;
