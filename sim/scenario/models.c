@@ -104,7 +104,11 @@ GArray *model_process_hosts(const ModelCheck *check, const char *names)
         g_autofree char *base = NULL, *fault = process_name_read(*name, &base, &low, &high);
         const void *config = fault ? NULL : model_config(check, "process", base);
         if (!config || !process_section_fits(config, nodes) || low >= process_section_count(config)) return NULL;
-        if (model_count_nodes(check, process_section_selection(config), nodes) > FIXED_NODES_MOST) return NULL;
+
+        /* The members of a named set are found among all nodes. */
+        const Nodes *selection = process_section_selection(config);
+        uint32_t listed = selection->kind == NODES_SET ? nodes : model_count_nodes(check, selection, nodes);
+        if (listed > FIXED_NODES_MOST) return NULL;
 
         Random random = random_stream(0, "check", 0);
         g_autofree NodeId *offered = process_section_nodes(config, nodes, &random, &places);
