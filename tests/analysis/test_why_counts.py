@@ -9,7 +9,8 @@ PLUGIN = "--plugin", f"{HERE}/cases/delays.py"
 
 
 def chain(nodes, protocol, publications, more=""):
-    return write("s.ini", f"{NETWORK}[overlay]\nkind = chain\nnodes = {nodes}\n[protocol]\nkind = {protocol}\n"
+    runs = "" if "[scenario]" in more else "[scenario]\nreplications = 10\n"
+    return write("s.ini", f"{runs}{NETWORK}[overlay]\nkind = chain\nnodes = {nodes}\n[protocol]\nkind = {protocol}\n"
                  f"[workload w]\nkind = publish\nstart = 1 s\ninterval = 1 s\npublications = {publications}\n{more}")
 
 
@@ -50,7 +51,7 @@ def pause_before_delivery():
 def queue_at_the_end():
     """Each copy needs 2 s on an uplink, so the trial without the crash delivers most of them after the end."""
     file = chain(3, "flood", 3, "size = 250 kB\n[failure c]\nkind = crash\nnodes = 1\nat = 0 s\n"
-                 "[scenario]\ndrain = 1 s\ndeadline = 1 min\n")
+                 "[scenario]\nreplications = 10\ndrain = 1 s\ndeadline = 1 min\n")
     answer = ask("why", file, "--set", "network.upload=1 Mbit/s")
     equal((answer["missed"], answer["undisturbed"]), (3, 0), "a trial empties its upload queues after the end")
 
@@ -59,7 +60,7 @@ def partition_at_the_end():
     """The run ends at 4 s.  Without its crash, node 1 would pass on the three copies after 5 s."""
     for verb, period, missed in ("ends", "at = 0 s\nuntil = 4.5 s", 3), ("begins", "at = 4.5 s", 0):
         file = chain(3, "flood", 3, "size = 250 kB\n[failure c]\nkind = crash\nnodes = 1\nat = 0 s\n"
-                     f"[failure p]\nkind = partition\nnodes = 2\n{period}\n[scenario]\ndrain = 1 s\ndeadline = 1 min\n")
+                     f"[failure p]\nkind = partition\nnodes = 2\n{period}\n[scenario]\nreplications = 10\ndrain = 1 s\ndeadline = 1 min\n")
         found = ask("why", file, "--set", "network.upload=1 Mbit/s")["disturbances"]
         equal([one["without"] for one in found if one["name"] == "failure.c"], [missed],
               f"no partition {verb} after the end of a trial")
@@ -69,7 +70,7 @@ def lost_copy_at_the_end():
     """The copy for node 1 leaves at 5 s, into a partition.  Without its crash, node 2 turns to the source meanwhile."""
     file = chain(3, "tree\nrepair = grandparent\nrecover = yes\ntimeout = 5 s", 1,
                  "size = 500 kB\n[failure p]\nkind = partition\nnodes = 1\nat = 0.5 s\n"
-                 "[failure c]\nkind = crash\nnodes = 2\nat = 1.5 s\n[scenario]\ndrain = 1 s\n")
+                 "[failure c]\nkind = crash\nnodes = 2\nat = 1.5 s\n[scenario]\nreplications = 10\ndrain = 1 s\n")
     found = ask("why", file, "--set", "network.upload=1 Mbit/s")["disturbances"]
     equal([one["without"] for one in found if one["name"] == "failure.c"], [1],
           "a trial goes on while a copy that will be lost is in its uplink")

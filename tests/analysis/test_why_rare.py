@@ -5,7 +5,8 @@ from lab import NETWORK, ask, end, equal, run, write
 
 def chain(network="", more="", protocol="", workload="publications = 1", nodes=2, overlay="chain"):
     """Node 0 publishes at 1 s, and each hop takes 50 ms."""
-    return write("s.ini", f"{NETWORK}{network}\n[overlay]\nkind = {overlay}\nnodes = {nodes}\n[protocol]\n"
+    runs = "" if "[scenario]" in more else "[scenario]\nreplications = 10\n"
+    return write("s.ini", f"{runs}{NETWORK}{network}\n[overlay]\nkind = {overlay}\nnodes = {nodes}\n[protocol]\n"
                  f"kind = flood\n{protocol}\n[workload w]\nkind = publish\nstart = 1 s\n{workload}\n{more}")
 
 
@@ -70,7 +71,8 @@ def mute_relay():
 
 
 def late_joins():
-    file = write("s.ini", f"{NETWORK}[overlay]\nkind = chain\nnodes = 30\njoin = uniform(0 s, 12 s)\n[protocol]\n"
+    file = write("s.ini", "[scenario]\nreplications = 10\n"
+                 f"{NETWORK}[overlay]\nkind = chain\nnodes = 30\njoin = uniform(0 s, 12 s)\n[protocol]\n"
                  "kind = flood\n[workload w]\nkind = publish\nstart = 1 s\ninterval = 1 s\npublications = 15\n")
     (missed,), = run(file, "--replications", 1)("SELECT denominator - numerator FROM metric "
                                                 "WHERE name = 'delivery_ratio'")

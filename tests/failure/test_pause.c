@@ -80,7 +80,7 @@ static void connections_stay_up(void)
 {
     g_autoptr(RunResult) result = run_text(
         "[scenario]\nduration = 2100 s\n[network]\nlatency = 10 ms\n[overlay]\n" CHAIN "\n[protocol]\nkind = flood\n"
-        "over = connection\n[workload w]\nkind = publish\nstart = 5 s\nsize = 50 kB\n"
+        "over = connection\n[workload w]\nkind = publish\nstart = 5 s\npublications = 10\nsize = 50 kB\n"
         "[failure f]\nkind = pause\nnodes = 2\nat = 1 s\nuntil = 2000 s\n",
         0);
     g_assert_cmpuint(result->deliveries->len, ==, 30);

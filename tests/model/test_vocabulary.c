@@ -135,7 +135,7 @@ static void errors_name_valid_values(void)
         "[failure g] target: unknown [process] 'c'", "[failure h] target: '3-3' is not a link; write two different nodes",
         "[failure i] target: unknown node 9; use 0 to 5", "[failure j] links: unknown node 7; use 0 to 5",
         "[rpc p] orphans: unit missing in '3'", "[rpc q] quantum: conflicts with 'orphans'", "[rpc r] orphans: unknown value 'gentle(3 s)'",
-        "[zmq z] no process selected", "[socket-server s] process: conflicts with 'processes'",
+        "[zmq z] processes: 'processes' is missing", "[socket-server s] process: conflicts with 'processes'",
     };
     g_autofree char *path = NULL;
     g_autoptr(GError) error = NULL;

@@ -32,6 +32,7 @@ END
 cat > a.ini << 'END'
 [scenario]
 replications = 1
+settle = 0 s
 duration = 1 s
 [network]
 latency = 1 ms

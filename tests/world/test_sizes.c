@@ -5,7 +5,7 @@
 #define PAIR \
     "[scenario]\nduration = 1 h\n[network]\nlatency = 1 ms\nupload = 1 Gbit/s\n[overlay]\nkind = chain\n" \
     "nodes = 2\n"
-#define FLOOD PAIR "[protocol]\nkind = flood\n[workload w]\nkind = publish\n"
+#define FLOOD PAIR "[protocol]\nkind = flood\nover = datagram\n[workload w]\nkind = publish\n"
 
 static void packets_carry_100_gb(void)
 {

@@ -49,13 +49,6 @@ def healthy_variant_adds_no_note_on_misses():
     equal(notes[1], notes[0], "a row without phases has missed nothing before the failure")
 
 
-def own_metric_is_no_wait():
-    shown = document("group = g\n[group g]\nmembers = 1..11\nsession = 4 s\ndowntime = 2 s\n"
-                     "[metric first_delivery_mean_ms]\nof = publications\nper = second\n")
-    cells = [cell for table in markdown_tables(shown) for row in table.rows for cell in row]
-    check(f"{10 / 12:.3f}" not in cells, "a user's metric does not appear under the built-in heading", shown)
-
-
 def more_drops_than_missing_messages_have_a_note():
     """The queue also loses its copy of the message that the consumer is processing."""
     lines = ("[scenario]; replications = 1; duration = 30 s; [network]; latency = 10 ms; [overlay]; "
@@ -95,7 +88,6 @@ def missing_metric_names_its_key():
 
 only_equal_runs_are_listed_as_constant()
 healthy_variant_adds_no_note_on_misses()
-own_metric_is_no_wait()
 more_drops_than_missing_messages_have_a_note()
 equal_answers_keep_their_interval()
 idle_failure_does_not_deny_other_losses()

@@ -178,10 +178,11 @@ check("new no changes" not in shown and "1.10" in shown, "the version 1.10 is no
 
 BINARY = "host,host_bandwidth_up\na,1 Mibit\nb,1 Mibit\n"
 equal(round(metric("latency_max_ms", "network.upload=column(host_bandwidth_up)", "workload.news.size=128 KiB",
-                   "network.header=0 B", table=BINARY)), 1010, "128 KiB take 1 s at 1 Mibit")
+                   "network.header=0 B", "protocol.over=datagram", table=BINARY)), 1010, "128 KiB take 1 s at 1 Mibit")
 for title in "upload_MBps", "uploadMBps":
     equal(round(metric("latency_max_ms", f"network.upload=column({title})", "workload.news.size=1 MB",
-                       "network.header=0 B", table=f"host,{title}\na,10\nb,10\n")), 110, f"{title} has bytes")
+                       "protocol.over=datagram", table=f"host,{title}\na,10\nb,10\n")), 110,
+          f"{title} has bytes")
 says(0, "upload = column(host_bandwidth_up)", "topology suggests such a column of a graph", "topology",
      write("net.gml", 'graph [ node [ id 0 host_bandwidth_up "10 Mibit" ] node [ id 1 host_bandwidth_up "2 Gibit" ] '
            "edge [ source 0 target 1 ] ]"))

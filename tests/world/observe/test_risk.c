@@ -136,13 +136,13 @@ static void a_source_that_chance_has_spared_is_a_risk(void)
         /* Each of 3 nodes would reach 4 fewer than the other 7 do. */
         { "source = random(1)" FAILURE "partition\nnodes = 1..3", 0.3 * 0.4 },
         { "source = random(1)" LOSS "nodes = 1..3", 0.3 },
-        { LOSS "count = 3", 0.3 },
+        { LOSS "count = 3\nspare = none", 0.3 },
         { LOSS "count = 2\nnodes = 0..3", 0.5 },
         { "source = random(1)" LOSS "count = 2\nnodes = 0..3", 0.2 },
-        { FAILURE "slow\ncount = 3\nfactor = 200\n[scenario]\ndeadline = 1 s", 0.3 },
-        { FAILURE "slow\ncount = 3\nfactor = 200", NAN },
+        { FAILURE "slow\ncount = 3\nfactor = 200\nspare = none\n[scenario]\ndeadline = 1 s", 0.3 },
+        { FAILURE "slow\ncount = 3\nfactor = 200\nspare = none", NAN },
         { LOSS "count = 3\nspare = source", NAN },
-        { FAILURE "mute\ncount = 3", NAN },
+        { FAILURE "mute\ncount = 3\nspare = none", NAN },
         { FAILURE "partition\nnodes = 1..3", NAN },
     };
     for (size_t i = 0; i < G_N_ELEMENTS(rows); i++) {

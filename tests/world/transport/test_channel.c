@@ -98,8 +98,8 @@ static void announcements_stay_behind_their_block(void)
 {
     g_autoptr(RunResult) result = run_text(
         "[scenario]\ndrain = 30 s\n[network]\nlatency = 10 ms\nupload = 20 Mbit/s\nsharing = equal\n[overlay]\n"
-        "kind = star\nnodes = 101\n[protocol]\nkind = gossipsub\n[workload w]\nkind = publish\npublications = 1\n"
-        "start = 5 s\nsize = 200 kB\n", 0);
+        "kind = star\nnodes = 101\n[protocol]\nkind = gossipsub\nover = datagram\n"
+        "[workload w]\nkind = publish\npublications = 1\nstart = 5 s\nsize = 200 kB\n", 0);
     g_assert_cmpfloat(metric_value(result, "payload_messages"), ==, 100);
     g_assert_cmpfloat_with_epsilon(metric_value(result, "latency_max_ms"), 8010, 30);
 }

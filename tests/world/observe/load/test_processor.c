@@ -62,7 +62,7 @@ static void a_full_queue_drops(void)
 static void a_crash_loses_what_waits(void)
 {
     g_autoptr(RunResult) result =
-        run_text(CHAIN("2", "send-processing = 100 ms", "") "interval = 1 ms\n"
+        run_text(CHAIN("2", "send-processing = 100 ms", "") "publications = 10\ninterval = 1 ms\n"
                                                             "[failure source]\nkind = crash\nnodes = 0\nat = 450 ms\n",
                  0);
     g_assert_cmpfloat(metric_value(result, "deliveries"), ==, 4);

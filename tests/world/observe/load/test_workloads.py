@@ -3,7 +3,7 @@
 from by_hand import expect, scenario
 from lab import check, end, text
 
-STREAM = ("[network] upload = 1 Mbit/s; [overlay] nodes = 2; "
+STREAM = ("[network] upload = 1 Mbit/s; [overlay] nodes = 2; [protocol] over = datagram; "
           "[workload w] start = 30 s; size = 25 kB; interval = 100 ms; publications = 101")
 
 for what, keys in (("a late publication", "size = 10 B; start = 60 s; publications = 1"),
