@@ -33,12 +33,6 @@ def broken_connection_during_a_pause():
           "a paused node learns of a broken connection when it wakes")
 
 
-def ratio_with_a_newer_name():
-    """An older scenario may define a name that is built in today.  Three messages make three deliveries."""
-    ratio = "[metric bytes_per_byte]\nof = messages\nper = second\n"
-    equal(chain("flood", NEWS + ratio, nodes=4)("bytes_per_byte"), [3 / 40], "the scenario's metric replaces ours")
-
-
 def arrival_order(protocol, weights, network="", more=""):
     write("weights.csv", "".join(f"{weight}\n" for weight in weights))
     file = write("s.ini", f"[scenario]\nties = by-number\n{NETWORK}{network}\n"
@@ -89,7 +83,6 @@ def pooled_nines():
 
 publications_of_a_protocol()
 broken_connection_during_a_pause()
-ratio_with_a_newer_name()
 equal_weights()
 pooled_nines()
 end()

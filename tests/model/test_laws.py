@@ -19,7 +19,8 @@ COUNTS = ("rpc_", "socket_", "zmq_", "queue_", "mq_", "amqp_", "producer_", "con
 
 CALLS = "[rpc r]\nserver = b\nservice-time = {service} ms\ntransport = %s\n[rpc-client c]\nprocesses = a\nrpc = r\n" \
         "calls = {count}\narrivals = {gap} ms\nloop = {loop}\ndeadline = {deadline}\n"
-SOCKETS = "[zmq out]\nprocesses = a\ntype = %s\n{out} = {binder}.x\n[zmq in]\nprocesses = b\ntype = %s\n{in} = {binder}.x\n"
+SOCKETS = "[zmq out]\nprocesses = a\ntype = %s\n{out} = {binder}.x\n" \
+          "[zmq in]\nprocesses = b\ntype = %s\n{in} = {binder}.x\n"
 TRAFFIC = "[producer p]\nprocesses = a\nto = %s\ncount = {count}\narrivals = {gap} ms\nstart = {gap} ms\n%s" \
           "[consumer c]\nprocesses = b\nfrom = %s\nservice-time = {service} ms\n%s"
 STORED = "persistent = {persistent}\n"

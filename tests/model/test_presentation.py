@@ -121,7 +121,7 @@ def idempotent_calls() -> None:
 def main_figure() -> None:
     screen_of(RPC, QUEUE, SOCKETS, failure("host-crash", "b", 2.5))
     done = banyan("plot", "out")
-    check("summary.svg" in done.stderr and "summary.svg" not in done.stdout, "it is named beside a pipe", done)
+    check("summary.svg" in done.stderr and "summary.svg" in done.stdout, "a pipe gets it too", done)
 
 
 def asked_ratio() -> None:
@@ -152,7 +152,8 @@ def surplus_drops() -> None:
     check(note in " ".join(text("why", "out", "-j", 1).split()), "also by why")
     check(note not in screen_of(PUBLISH, failure("process-crash", "b", 1.5, 5.5)), "a closed connection needs no note")
 
-    requests = ("process x: node = 2", "process y: node = 3", "zmq asks: processes = x; type = REQ; connect = y.answers",
+    requests = ("process x: node = 2", "process y: node = 3",
+                "zmq asks: processes = x; type = REQ; connect = y.answers",
                 "zmq answers: processes = y; type = REP; bind = y.answers", "producer q: processes = x; to = asks",
                 "consumer d: processes = y; from = answers")
     screen = screen_of(PUBLISH, *requests, failure("host-crash", "y", 2.5, 4))

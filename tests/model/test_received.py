@@ -44,7 +44,8 @@ def sockets() -> None:
     expect("so does one that has never started", (20, 30), SOCKETS, "process b: start = 60 s")
     expect("a publisher that is down still owes its messages", (9, 30), SOCKETS, OUTAGE.format(0))
     expect("only matching prefixes count", (30, 30), SOCKETS, "producer p: topics = news.a, news.b",
-           "zmq in: subscribe = news, news.a", "zmq other: processes = m; type = SUB; connect = a.out; subscribe = new.",
+           "zmq in: subscribe = news, news.a",
+           "zmq other: processes = m; type = SUB; connect = a.out; subscribe = new.",
            "consumer m: processes = m; from = other")
     expect("a subscriber of another publisher does not count", (30, 30), SOCKETS,
            "zmq silent: processes = a; type = PUB; bind = a.silent", "consumer m: processes = m; from = other",

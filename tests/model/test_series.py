@@ -7,7 +7,7 @@ from pathlib import Path
 
 from lab import banyan, check, end, equal, query, text, write
 from rows import run, scenario
-from setups import AMQP, HOSTS, PIPE, PUBLISH, QUEUE, RPC, SOCKETS, failure
+from setups import AMQP, HOSTS, PUBLISH, QUEUE, RPC, SOCKETS, failure
 
 LOAD = RPC + "; loop = open; calls = 2000; arrivals = 10 ms"
 SUBSCRIBERS = (PUBLISH, "process w: node = 2", "zmq j: processes = w; type = SUB; connect = a.o",
@@ -40,7 +40,7 @@ def completions():
     listed = text("plot", "out")
     values = next(iter(drawn("completed-over-time").values()))
     equal((min(values), max(values)), (0, 100), "a default figure shows this")
-    check("completed-over-time" not in listed, "programs get the same paths as before", listed)
+    check("completed-over-time" in listed, "and is listed", listed)
 
     row, = simulate(QUEUE, LOAD, "socket-server t: process = b\nsocket-client j: processes = a; server = t; send = 1 B",
                     "scenario: duration = 9.02 s", "producer p: arrivals = 999 ms")
@@ -69,7 +69,7 @@ def waiting_calls():
     check(all(abs(calls - 10 * (step + 1)) <= 2 for step, calls in enumerate(line)) and len(line) == 100,
           "the queue of a server grows by 50 calls per second", line)
 
-    check("waiting-over-time" not in text("plot", "out"), "programs get no further path")
+    check("waiting-over-time" in text("plot", "out"), "its figure is listed")
     equal({name: round(max(values), -1) for name, values in drawn("waiting-over-time").items()},
           {"open": 20, "waiting at servers": 1000}, "the figure has both curves")
 

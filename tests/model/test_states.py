@@ -141,7 +141,8 @@ def relays() -> None:
            "consumer c: forward = z; reject-rate = 100 %", "consumer d: processes = w; from = z", planned=10,
            rejected=10)
     expect("a relay's request times out", QUEUE, THIRD, "producer p: count = 1", "consumer c: forward = o",
-           "zmq o: processes = b; type = REQ; connect = w.i; timeout = 1 s", "zmq i: processes = w; type = REP; bind = w.i",
+           "zmq o: processes = b; type = REQ; connect = w.i; timeout = 1 s",
+           "zmq i: processes = w; type = REP; bind = w.i",
            "consumer d: processes = w; from = i; start = 5 s", planned=1, timed_out=1)
 
 

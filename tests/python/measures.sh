@@ -18,7 +18,7 @@ def at_end(self):
     self.measure("left", self.now)
 END
 cp ring.ini plain.ini
-sed -i 's/^replications.*/&\nduration = 2 s\nanswer = error_mean, each/' ring.ini
+sed -i 's/^replications.*/&\nsettle = 0 s\nduration = 2 s\nanswer = error_mean, each/' ring.ini
 cat >> ring.ini <<'END'
 [metric each]
 of = error_max
@@ -62,7 +62,7 @@ shows 3 'error_p50 is 0.78' "an expectation fails" ring --set protocol.scale=0.2
 
 printf '%s\n' '[sweep]' 'protocol.scale = 0.1, 0.2, 0.5' >> ring.ini
 shows 0 'scale = 0.1' "tune minimizes a [metric]" "$BANYAN" tune ring.ini --plugin mine.py --minimize each -o tuned
-mv plain.ini ring.ini
+sed 's/^replications.*/&\nsettle = 0 s/' plain.ini > ring.ini
 
 printf '%s\n' '[metric duplicates]' 'of = bytes' 'per = messages' | cat ring.ini - > old.ini
 shows 2 "'duplicates' is built in; use another name, such as 'my_duplicates'" "a [metric] cannot have the name of a built-in metric" \

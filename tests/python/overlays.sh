@@ -21,7 +21,7 @@ has "a static overlay has keys" messages,12 hops_max,6
 ring --set overlay.kind=shortest-path-tree --set overlay.mesh=wheel > rows.csv
 has "it can be the mesh of a tree" messages,10 hops_max,1
 
-sed '/^\[protocol/,$d; s/^replications.*/&\nsettle = 0 s\nduration = 3.9 s/' ring.ini > quiet.ini
+sed '/^\[protocol/,$d; s/^replications.*/&\nsettle = 0 s\nduration = 3.9 s/; s/^latency.*/&\ncrashed-nodes = reset/' ring.ini > quiet.ini
 printf '%s\n' '[failure one]' 'kind = crash' 'nodes = 5' 'at = 1.5 s' >> quiet.ini
 quiet() { "$BANYAN" run quiet.ini --plugin mine.py --fresh --format csv "$@"; }
 # 11 pings arrive in the first round, 9 in the second, and 10 in the third.  Node 4 learns of the crash at 2.02 s.
@@ -105,7 +105,7 @@ if "$(pkg-config --variable=exec_prefix python3-embed)/bin/python3" -c 'import n
     graph 2 'set nodes = 12 in' 'import networkx; return networkx.grid_2d_graph(3, 4)'
 fi
 printf '%s\n' 'import banyan' 'class Net(banyan.Overlay):' '    join: int = 1' > mine.py
-shows 2 'Net.join: every overlay has this key' "a key cannot hide a common one" ring
+shows 2 "every overlay has the key 'join'" "a key cannot hide a common one" ring
 printf '%s\n' 'import banyan' 'class Net(banyan.Overlay):' '    def start(self): self.link(0)' > mine.py
 shows 2 'node 0 is this node itself' "a node cannot link to itself" ring --set overlay.kind=net
 echo "1..${n:?}"

@@ -45,7 +45,7 @@ agree "flood equals the built-in one on a live overlay" flood wrapped overlay.ki
 agree "and with coded publications" flood shout "${mesh[@]}" workload.news.packets=4 \
     workload.news.needed=3
 agree "and over connections" flood shout "${mesh[@]}" protocol.over=connection \
-    network.upload=1Mbit/s
+    network.upload=1Mbit/s scenario.ties=by-number
 
 # Push gossip reaches the share s = 1 - exp(-fanout * s): 0.7968 for 2, and 0.9405 for 3.  One publication has a
 # standard deviation of at most 0.015 at 2,000 nodes, so the mean of 20 is within 0.01.

@@ -5,8 +5,8 @@ set -u
 # shellcheck source=/dev/null
 . "$(dirname "$0")/functions"
 
-printf '%s\n' '[scenario]' 'replications = 1' 'duration = 100 s' '[network]' 'latency = 10 ms' '[record]' 'shape = yes' \
-    '[overlay]' 'nodes = 100' > base.ini
+printf '%s\n' '[scenario]' 'replications = 1' 'settle = 0 s' 'duration = 100 s' '[network]' 'latency = 10 ms' \
+    '[record]' 'shape = yes' '[overlay]' 'nodes = 100' > base.ini
 printf '%s\n' 'kind = cyclon' 'cache = 8' 'shuffle = 4' 'period = 1 s' | cat base.ini - > cyclon.ini
 printf '%s\n' '[failure f]' 'kind = crash' 'fraction = 30 %' 'at = 98 s' > crashes
 cat cyclon.ini crashes > crash.ini
@@ -48,8 +48,8 @@ echo 'kind = mine' | cat base.ini - > mine.ini
 run mine.ini --plugin mine.py --set overlay.nodes=11 > /dev/null
 same "an overlay in Python" '0.5 3.0' "$(final)"
 same "its links have a direction" '0 1' "$(ask 'SELECT neighbor FROM neighbor WHERE node = 10' | xargs)"
-run mine.ini --plugin mine.py --set overlay.nodes=11 --set overlay.kind=own > /dev/null
-same "a counter keeps its name" '22.0 3.0' "$(final)"
+shows 2 "'clustering', which is built in" "a counter cannot have its name" \
+    run mine.ini --plugin mine.py --set overlay.nodes=11 --set overlay.kind=own
 
 printf '%s\n' '[protocol]' 'kind = gossip' '[workload news]' 'kind = publish' 'start = 90 s' | cat crash.ini - > news.ini
 run news.ini > /dev/null

@@ -6,7 +6,6 @@ import os
 import pathlib
 import random
 import shutil
-import sqlite3
 import subprocess
 import sys
 import tarfile
@@ -184,7 +183,7 @@ if shutil.which("gnuplot"):
         figures = banyan.figures("drawn")
     equal(notes.getvalue(), "", "figures() does not mention its temporary directory")
     names = [figure.name for figure in figures]
-    check(names[:3] == ["summary", "spread", "overlay"] and {"nodes-reached", "all-messages-per-delivery", "overlay"} <= set(names)
+    check(names[:3] == ["summary", "spread", "overlay"] and {"nodes-reached", "all-messages-per-delivery"} <= set(names)
           and figures._repr_html_().count("<img") == 3, "figures() has all figures, and displays the listed ones",
           names)
 

@@ -80,8 +80,9 @@ def default_figure() -> None:
     source = Path(HERE, "failure/repair-time.ini").read_text()
     text("run", write("s.ini", source), "-o", "out", "--fresh", "-j", 1, "--replications", 4)
     text("plot", "out")
-    check(any(abs(factor * drawn("interruption-per-receiver")[0] - means("interruption_ms")[0]) < 0.1 for factor in (1, 1000)),
-          "the default figure has the interruption", drawn("interruption-per-receiver"))
+    shown = drawn("interruption-per-receiver")
+    check(any(abs(factor * shown[0] - means("interruption_ms")[0]) < 0.1 for factor in (1, 1000)),
+          "the default figure has the interruption", shown)
 
 
 def expectations() -> None:
@@ -156,21 +157,10 @@ def earlier_results() -> None:
             f"if {runs} of 4 runs lack them, the headline covers the whole stream")
 
 
-def own_names() -> None:
-    base = ("[scenario]\nreplications = 2\n[network]\nlatency = 10 ms\n[overlay]\nkind = chain\nnodes = 5\n[protocol]\n"
-            "kind = flood\n[workload w]\nkind = publish\n[failure f]\nkind = crash\nnodes = 3\nat = 4.5 s\n")
-    for name in "delivery_ratio_failure", "delivery_drop_ms", "delivery_ratio_end":
-        own = f"[metric {name}]\nof = deliveries\nper = publications\n[expect e]\nmetric = {name}\nop = eq\nvalue = 3\n"
-        done = banyan("run", write("s.ini", base + own), "-o", "out", "--fresh", "--strict")
-        check(done.returncode == 0 and means(name) == [3] and not re.search(r"\b300\.0|6 of 2", done.stdout),
-              f"a user's {name} keeps its meaning", done)
-
-
 if not shutil.which("gnuplot"):
     print("1..0 # SKIP gnuplot is not installed")
     sys.exit()
 
-for test in (headline, one_study, default_figure, expectations, comparison, marks, catch_up, earlier_results,
-             own_names):
+for test in (headline, one_study, default_figure, expectations, comparison, marks, catch_up, earlier_results):
     test()
 end()

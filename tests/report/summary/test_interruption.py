@@ -5,6 +5,8 @@ Node 0 sends along the chain 0 - 1 - 2 at 0, 1, …, 9 s, unless a test says oth
 import csv
 import json
 import re
+import sqlite3
+from contextlib import closing
 from pathlib import Path
 
 from by_hand import scenario
@@ -111,18 +113,13 @@ def a_shorter_stream_gains_nothing():
 
 
 def without_final_losses_an_open_run_decides():
-    """The results of 1.4.0 lack them too."""
-    shown = document(FEW_OR_ALL + "[metric interruption_final_loss] of = publications_skipped; per = publications")
+    """The results of 1.4.0 lack them."""
+    document(FEW_OR_ALL)
+    with closing(sqlite3.connect("out/results.db")) as db, db:
+        db.execute("DELETE FROM metric WHERE name LIKE 'interruption_final%'")
+    shown = text("run", "s.ini", "-o", "out", "--format", "md")
     equal(interruptions(shown), [">2.00", ">6.00"], "an open run gives the mark")
     equal(verdicts()[0], ["few so far"], "and a marked winner may still be overtaken")
-
-
-def an_own_metric_that_hides_open_runs_is_named():
-    for name in "interruption_open", "my_open":
-        shown = document(RELAY + f"[metric {name}] of = deliveries; per = publications")
-        is_marked = interruptions(shown)[0].startswith(">")
-        is_named = any(name in note for note in markdown_notes(shown))
-        equal((is_marked, is_named), (True, name != "my_open"), f"[metric {name}]: the mark stays")
 
 
 def loss_hides_no_lasting_outage():
@@ -317,7 +314,6 @@ a_repeated_row_adds_no_runs()
 a_growing_value_can_win()
 a_shorter_stream_gains_nothing()
 without_final_losses_an_open_run_decides()
-an_own_metric_that_hides_open_runs_is_named()
 loss_hides_no_lasting_outage()
 the_runs_together_show_a_lasting_loss()
 a_slower_winner_must_deliver_more()

@@ -34,14 +34,6 @@ def new_metrics(threads: int) -> None:
     equal(values(named, "failure_f_sources_apart"), [("default", 0.25)], "one of four sources is apart")
 
 
-def own_metric_wins() -> None:
-    scenario = TREE + "[metric connection_share]\nof = messages\nper = deliveries\n"
-    shown = text("run", write("s.ini", scenario), "-o", "out", "--fresh")
-    stored = query("out")("SELECT min(value), count(*) FROM metric WHERE name = 'connection_share'")
-    check(stored == [(1, 4)] and "connections" not in shown, "a user's connection_share is no transport", shown)
-
-
 new_metrics(1)
 new_metrics(2)
-own_metric_wins()
 end()
