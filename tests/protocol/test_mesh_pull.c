@@ -223,7 +223,7 @@ static double rounds_of(uint32_t nodes, uint32_t pieces, const char *keys, uint3
     g_autofree char *overlay = g_strdup_printf("kind = complete\nnodes = %u", nodes);
     g_autofree char *rest = g_strdup_printf("[workload w]\nkind = publish\npublications = %u\ninterval = 0 s\n"
                                             "size = 1 MB\n", pieces);
-    g_autofree char *with = g_strdup_printf("timeout = 1 h\n%s", keys);
+    g_autofree char *with = g_strdup_printf("timeout = 1 h\nover = datagram\n%s", keys);
     g_autofree char *text = text_of("drain = 1 h", "latency = 1 us\nupload = 8 Mbit/s", overlay, with, rest);
     g_autoptr(RunResult) result = run_text(text, replication);
     g_assert_cmpfloat(metric_value(result, "delivery_ratio"), ==, 1);

@@ -130,9 +130,9 @@ answer = ask("sensitivity", scenario(SCRIBE, CRASH, SMALL, "failure.f.at = 1 s")
 equal({key["from"] for key in answer["keys"] if key["key"] == "protocol.heartbeat"}, {"1 s"},
       "sensitivity starts from the supplied value")
 
-parts = ("overlay.kind = ring; protocol.kind = plumtree", FILE, SMALL, DATAGRAMS,
-         "failure.f.kind = crash; failure.f.nodes = 1; failure.f.at = 150 s",
-         "workload.w.publications = 3; workload.w.interval = 200 s")
+# The orphans of node 4 first ask node 1, and wait for `retry`.
+parts = (TREE, FILE, SMALL, "overlay.nodes = 16; protocol.recover = yes; scenario.deadline = 20 s; failure.f.kind = crash",
+         "failure.f.nodes = 1, 4; workload.w.start = 5 s; workload.w.publications = 10; workload.w.interval = 30 s")
 answers = []
 for more in (), (UNSETTLED, *listed(scenario(*parts)), "scenario.drain = 800 s"):
     Result(scenario(*parts, *more))
