@@ -257,7 +257,7 @@ static void the_duration_is_above_the_fluid_bound(void)
         g_autofree char *network = g_strdup_printf("latency = 1 us\nupload = %s\ndownload = %s", cases[i].upload,
                                                    cases[i].download);
         g_autoptr(RunResult) result = result_of("drain = 1 h", network, "kind = complete\nnodes = 21",
-                                                "timeout = 1 h\nrequests = 1",
+                                                "timeout = 1 h\nrequests = 1\nover = datagram",
             "[workload w]\nkind = publish\npublications = 50\ninterval = 0 s\nsize = 1 MB\n");
         double took = metric_value(result, "latency_max_ms") / 1000;
         g_test_message("%.4g s, at least %g s", took, cases[i].least_s);

@@ -4,7 +4,7 @@
 import math
 
 from lab import HERE, SLOW, ask, check, end, equal, near, run
-from scenarios import CRASH, FILE, NICE, PULL, UNSETTLED, SCRIBE, TREE, Result, listed, scenario
+from scenarios import CRASH, FILE, NICE, PULL, SCRIBE, TREE, Result, scenario
 
 DELIVERY, COST, SUSPICIONS = "delivery_ratio", "bytes_per_byte", "false_suspicions"
 

@@ -65,7 +65,8 @@ OVERLAY_KEYS = {"kary-tree": "overlay.arity = 3\n", "random-regular": "overlay.d
 
 def variant(protocol, more=""):
     overlay, keys = DESIGNS[protocol]
-    return f"[variant {protocol}]\nprotocol.kind = {protocol}\noverlay.kind = {overlay}\n{OVERLAY_KEYS.get(overlay, '')}{keys}{more}"
+    keys += OVERLAY_KEYS.get(overlay, "")
+    return f"[variant {protocol}]\nprotocol.kind = {protocol}\noverlay.kind = {overlay}\n{keys}{more}"
 
 
 def draw_study(rng, size, interval=1):

@@ -45,8 +45,8 @@ LATE_CRASH = "[failure f]\nkind = crash\nfraction = 25 %\nat = 100.3 s"
 # The last heartbeat left up to 1 s before the crash, and timeouts may be checked only at the next heartbeat.
 for name, (overlay, protocol) in TREES.items():
     for size in ("1 kB", "500 kB"):
-        path = study(overlay + "\nnodes = 12", protocol, SLOW_LINKS, f"size = {size}\npublications = 2\ninterval = 200 s",
-                     LATE_CRASH)
+        path = study(overlay + "\nnodes = 12", protocol, SLOW_LINKS,
+                     f"size = {size}\npublications = 2\ninterval = 200 s", LATE_CRASH)
         first = mean(path, "detection_first_ms")
         check(first and 2500 <= first <= 4520, f"{name} detects a crash after 3.5 s, with packets of {size}", first)
 
@@ -54,9 +54,11 @@ nice = study("kind = nice\nnodes = 12", "kind = nice", SLOW_LINKS, "size = 500 k
 equal(supplied(nice, "overlay.timeout"), "3.5 s", "NICE, whose detections are not measured, has the same timeout")
 
 FILE = "size = 1 MB\npublications = 1"
-busy = study("kind = kary-tree\narity = 2\nnodes = 7", TREES["tree"][1] + "\nheartbeat = 1 s\nover = datagram", SLOW_LINKS, FILE)
+busy = study("kind = kary-tree\narity = 2\nnodes = 7", TREES["tree"][1] + "\nheartbeat = 1 s\nover = datagram",
+             SLOW_LINKS, FILE)
 equal(mean(busy, "false_suspicions"), 0, "a written heartbeat does not make a busy neighbor suspect")
-check(mean(busy, "false_suspicions", "--set", "protocol.suspect-busy=yes") > 0, "although the file delays the heartbeats")
+check(mean(busy, "false_suspicions", "--set", "protocol.suspect-busy=yes") > 0,
+      "although the file delays the heartbeats")
 
 # ---- Plumtree ----
 

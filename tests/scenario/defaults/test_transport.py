@@ -75,7 +75,8 @@ for protocol in ("kind = flood", "kind = flood\nover = auto"):
 # GossipSub has its send queues only over connections.
 QUEUES = "kind = gossipsub\nsend-queue = 1"
 BURST = LARGE + "\ninterval = 1 ms"
-implied, written = (values(study(BURST, protocol=QUEUES + over), "delivery_ratio") for over in ("", "\nover = connection"))
+implied, written = (values(study(BURST, protocol=QUEUES + over), "delivery_ratio")
+                    for over in ("", "\nover = connection"))
 check(implied == written and implied[0] < 1, "a protocol treats the default like the written key", (implied, written))
 
 # ---- a crash ----
@@ -94,8 +95,8 @@ def detection_ms(path, *words):
 near(detection_ms(study(STREAM, CRASH, overlay=HYPARVIEW)), 50 + 3500, "a dynamic overlay has the timeout of a tree",
      absolute=1)
 check("3.5 s" in screen("study.ini"), "the set-up has this time")
-near(detection_ms("study.ini", "--set", "network.crashed-nodes=reset"), 50 + ROUND_TRIP_MS, "a reset takes a round trip",
-     absolute=1)
+near(detection_ms("study.ini", "--set", "network.crashed-nodes=reset"), 50 + ROUND_TRIP_MS,
+     "a reset takes a round trip", absolute=1)
 check("by a reset" in screen("study.ini", "--set", "network.crashed-nodes=reset"), "the set-up tells of resets")
 
 check("30 s" in screen(study(STREAM, CRASH, CONNECTED)), "a static overlay has the long timeout")

@@ -90,7 +90,8 @@ subprocess.check_call([os.environ.get("CC", "cc"), "-shared", "-fPIC", f"-I{HERE
 path = scenario(DYNAMIC, FILE, tail="[variant a]\n[variant b]\nprotocol.kind = pulse\nprotocol.defaults = 7\n")
 equal(listed(path, "--plugin", "./pulse.so"),
       ["scenario.drain = auto", "scenario.cost-window = stream", "scenario.settle = 60 s", "protocol.over = connection",
-       "network.connection-timeout = 3.5 s"], "a plug-in gets the common values, and keeps its keys heartbeat and defaults")
+       "network.connection-timeout = 3.5 s"],
+      "a plug-in gets the common values, and keeps its keys heartbeat and defaults")
 check("first guess" in text("check", path, "--plugin", "./pulse.so", "--set", "scenario.drain=auto"),
       "a written auto also applies to a plug-in")
 check("default  yes\n" in text("explain", "new-root"), "explain gives a constant default")
@@ -102,7 +103,8 @@ for value in 1, 2, 4:
     check(done.returncode == 2 and "s.ini:3: [scenario] defaults" in done.stderr and "release notes" in done.stderr,
           f"defaults = {value} is an error", done.stderr)
 with_line, without = (Result(scenario(TREE, CRASH, line), "--strict") for line in ("scenario.defaults = 3", ""))
-check(re.search("^note: .*defaults: has no effect", with_line.notices, re.M), "defaults = 3 gets a note", with_line.notices)
+check(re.search("^note: .*defaults: has no effect", with_line.notices, re.M), "defaults = 3 gets a note",
+      with_line.notices)
 check(with_line.runs and with_line.runs == without.runs, "and changes no run")
 
 # A sweep, and the report
@@ -131,8 +133,9 @@ equal({key["from"] for key in answer["keys"] if key["key"] == "protocol.heartbea
       "sensitivity starts from the supplied value")
 
 # The orphans of node 4 first ask node 1, and wait for `retry`.
-parts = (TREE, FILE, SMALL, "overlay.nodes = 16; protocol.recover = yes; scenario.deadline = 20 s; failure.f.kind = crash",
-         "failure.f.nodes = 1, 4; workload.w.start = 5 s; workload.w.publications = 10; workload.w.interval = 30 s")
+parts = (TREE, FILE, SMALL, "overlay.nodes = 16; protocol.recover = yes; scenario.deadline = 20 s",
+         "failure.f.kind = crash; failure.f.nodes = 1, 4",
+         "workload.w.start = 5 s; workload.w.publications = 10; workload.w.interval = 30 s")
 answers = []
 for more in (), (UNSETTLED, *listed(scenario(*parts)), "scenario.drain = 800 s"):
     Result(scenario(*parts, *more))
