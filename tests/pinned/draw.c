@@ -4,7 +4,7 @@
  * A kind has the form protocol/flood.  The scenarios are stored as text, because each new key changes what is drawn. */
 #include "combinations/models.h"
 
-enum { PER_ROUND = 3, MOST_ATTEMPTS = 200, MOST_EVENTS = 60000 };
+enum { PER_WEIGHT = 3, MOST_ATTEMPTS = 200, MOST_EVENTS = 60000 };
 
 #define FILES "../../topologies/"
 #define BALTIC "overlay.kind=file;overlay.path=" FILES "baltic.graphml;protocol.kind=tree;workload.w.kind=publish;"
@@ -114,13 +114,13 @@ static bool is_worth_pinning(const char *text)
     return metric_value(result, "messages") > 0 || metric_value(result, "packets") > 0;
 }
 
-static void print_scenarios(const char *name, const Order *order, uint32_t per_set, char **wanted)
+static void print_scenarios(const char *name, const Order *order, uint32_t weight, char **wanted)
 {
     if (*wanted && !g_strv_contains((const char *const *)wanted, name))
         return;
 
     uint32_t printed = 0;
-    for (uint32_t attempt = 0; printed < per_set * PER_ROUND; attempt++) {
+    for (uint32_t attempt = 0; printed < weight * PER_WEIGHT; attempt++) {
         if (attempt == MOST_ATTEMPTS)
             g_error("no scenario with %s runs", name);
 

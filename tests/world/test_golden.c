@@ -176,12 +176,60 @@ static gint by_text(gconstpointer a, gconstpointer b)
     return strcmp(*(const char *const *)a, *(const char *const *)b);
 }
 
+/* The digests do not follow the defaults, so a run gets these values for the keys that its text does not write. */
+static const struct {
+    const char *when, *section, *key, *value;
+} fixed[] = {
+    { "", "scenario", "ties", "by-number" },
+    { "", "scenario", "cost-window", "run" },
+    { "", "scenario", "settle", "0 s" },
+    { "", "scenario", "drain", "10 s" },
+    { "", "network", "crashed-nodes", "reset" },
+    { "", "network", "connection-timeout", "30 s" },
+    { "kind = file\n", "overlay", "numbers", "position" },
+    { "[failure gone]", "failure.gone", "spare", "none" },
+    { "kind = nice\n", "overlay", "heartbeat", "5 s" },
+    { "kind = nice\n", "overlay", "timeout", "15 s" },
+    { "kind = nice\n", "overlay", "suspect-busy", "yes" },
+    { "kind = mesh-pull\n", "protocol", "period", "1 s" },
+    { "kind = mesh-pull\n", "protocol", "requests", "5" },
+    { "kind = mesh-pull\n", "protocol", "suspect-busy", "yes" },
+    { "kind = plumtree\n", "protocol", "timeout1", "1 s" },
+    { "kind = plumtree\n", "protocol", "timeout2", "500 ms" },
+    { "kind = plumtree\n", "protocol", "keep", "10 s" },
+    { "kind = scribe\n", "protocol", "heartbeat", "10 s" },
+    { "kind = scribe\n", "protocol", "timeout", "30 s" },
+    { "kind = scribe\n", "protocol", "suspect-busy", "yes" },
+    { "kind = splitstream\n", "protocol", "heartbeat", "10 s" },
+    { "kind = splitstream\n", "protocol", "timeout", "30 s" },
+    { "kind = splitstream\n", "protocol", "suspect-busy", "yes" },
+    { "kind = tree\n", "protocol", "new-root", "no" },
+    { "kind = tree\n", "protocol", "recover-last", "no" },
+    { "kind = tree\n", "protocol", "suspect-busy", "yes" },
+};
+
+static Plan *plan_of(const char *text)
+{
+    g_autoptr(GPtrArray) overrides = g_ptr_array_new_with_free_func(g_free);
+    for (size_t i = 0; i < G_N_ELEMENTS(fixed); i++) {
+        g_autofree char *line = g_strdup_printf("\n%s = ", fixed[i].key);
+        if (strstr(text, fixed[i].when) && !strstr(text, line))
+            g_ptr_array_add(overrides, g_strdup_printf("%s.%s=%s", fixed[i].section, fixed[i].key, fixed[i].value));
+    }
+    g_ptr_array_add(overrides, NULL);
+
+    g_autoptr(GError) error = NULL;
+    Plan *plan = plan_parse(text, strlen(text), "golden.ini", (const char *const *)overrides->pdata, &error);
+    g_assert_no_error(error);
+    return plan;
+}
+
 static char *digest_of(const Golden *golden)
 {
     g_autofree char *here = g_get_current_dir(), *topologies = g_build_filename(here, "topologies", NULL);
     g_autoptr(GString) text = g_string_new(golden->text);
     g_string_replace(text, "TOPOLOGIES", topologies, 0);
-    g_autoptr(Plan) plan = plan_text(text->str);            /* owns the names in the rows */
+    g_autoptr(Plan) plan = plan_of(text->str);              /* owns the names in the rows */
     g_autoptr(RunResult) result = run_plan(plan, 1, true);
     g_assert_cmpuint(result->deliveries->len, >, 0);
     g_autoptr(GPtrArray) lines = g_ptr_array_new_with_free_func(g_free);

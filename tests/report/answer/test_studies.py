@@ -317,7 +317,7 @@ def conditions():
 
     for spare, differs in ("none", True), ("source", False):
         answer = by_hand(f"[failure f] kind = crash; count = 1; {RING}failure.f.spare = {spare}")
-        equal("Unequal" in answer.conditions, differs, f"spare = {spare} beside `defaults`, which spares it")
+        equal("Unequal" in answer.conditions, differs, f"spare = {spare} beside the default, which spares it")
 
     slow = changed("call-or-queue", "clerk.service-time = exponential(20 ms)", "clerk.service-time = 400 ms")
     check("queue" in slow["Backlog"] and "ever longer" in slow["Backlog"], "a clerk does 2.5 of 5 orders per second")

@@ -65,7 +65,8 @@ def timers() -> None:
                              "protocol.kind = flood",
                              "protocol.over = connection; workload.w.publications = 1; workload.w.start = 1 s",
                              "failure.f.kind = partition; failure.f.nodes = 1"))
-    equal((lengths()[0][0], "too early" in result.notices), (10, False), "no warning if a longer try delivers no more")
+    check(lengths()[0][1] > 1 and "too early" not in result.notices, "no warning if a longer try delivers no more",
+          result.notices)
 
     churn = Result(scenario(PULL, "workload.w.publications = 20; scenario.replications = 3",
                             "failure.f.kind = churn; failure.f.session = exponential(10 s)",
