@@ -26,7 +26,6 @@ static const struct {
     { REMARK_NOTE "lists", "protocol", "keep" },
     { REMARK_NOTE "timeout", "protocol", "timeout" },
     { REMARK_NOTE "send-window", "protocol", "timeout" },
-    { REMARK_NOTE "degree", "protocol", "max-degree" },
     { REMARK_CROWDED, "protocol", "max-degree" },
     { REMARK_NOTE "new-root", "protocol", "new-root" },
     { REMARK_NOTE "out-degree", "protocol", "out-degree" },

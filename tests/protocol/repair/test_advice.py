@@ -51,9 +51,6 @@ follow("after the last failure", healing("memberlist-split"), CURE, "protocol.re
 follow("used a new route", healing("narada-route-change"), CURE, "overlay.ways")
 follow("has adopted children", healing("tree-no-limit"), CURE, "protocol.max-degree")
 
-flattened = stream(BINARY, "tree; repair = root", more="[failure f]; kind = crash; nodes = 3..9; at = 5 s")
-follow("more than doubled", flattened, REALISM, "protocol.max-degree")
-
 behind_file = stream(BINARY, REPAIR + "; suspect-busy = yes", "upload = 10 Mbit/s",
                      "[workload file]; kind = publish; publications = 1; size = 5 MB")
 follow("no heartbeat arrived", behind_file, CURE, "protocol.timeout=14s")

@@ -39,7 +39,8 @@ def by_hand() -> None:
 
         # A copy takes 1 s, so all nodes but one have the file 11.06 s after 2 s.  Heartbeats are at 4, 8 and 12 s.
         file = Result(scenario(TREE, "workload.w.publications = 1; workload.w.size = 1 MB; workload.w.start = 2 s",
-                               "network.upload = 8 Mbit/s; protocol.heartbeat = 4 s; protocol.clock = synchronous"),
+                               "network.upload = 8 Mbit/s; protocol.heartbeat = 4 s; protocol.clock = synchronous",
+                               "protocol.over = datagram"),
                       "--threads", threads)
         near(file.mean(MESSAGES), 1 + 2 * 3, f"a file pays for the heartbeats until it has arrived ({threads} threads)")
         near(file.mean(BYTES), 1 + 3 * ROUND / 126e6, "and for their bytes")

@@ -70,7 +70,8 @@ equals_written("longer", scenario(CHAIN, LATER))
 equals_written("shorter", scenario(TREE, ONE, "overlay.nodes = 20; workload.w.size = 100 MB; protocol.recover = yes",
                                    "network.upload = 20 Mbit/s; failure.f.kind = churn; failure.f.session = 10 min",
                                    "failure.f.downtime = 1 min"))
-equals_written("a limited download", f"{HERE}/laws/download-ignored.ini", "--replications", "1")
+equals_written("a limited download", f"{HERE}/laws/download-ignored.ini", "--replications", "1",
+               "--set=protocol.over=datagram")
 
 # ---- limits ----
 

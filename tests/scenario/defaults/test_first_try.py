@@ -11,7 +11,7 @@ from scenarios import PLAIN, PULL, TREE, Result, of_kept_try, scenario
 # One upload takes 80 s, so the first try has a drain of 8,000 s.  The tree's timeout is 70 s.
 # A second thread needs more than 64 nodes.
 FILE = ("scenario.replications = 1; overlay.nodes = 70; network.upload = 1 Mbit/s; "
-        "workload.w.publications = 1; workload.w.size = 10 MB; workload.w.packets = 16")
+        "workload.w.publications = 1; workload.w.size = 10 MB; workload.w.packets = 16; protocol.over = datagram")
 MESH = PULL + "; overlay.degree = 4; protocol.period = 30 s"
 CHURN = "failure.f.kind = churn; failure.f.session = 15 min; failure.f.downtime = 30 s"
 RARE = ("scenario.replications = 1; overlay.nodes = 70; workload.w.publications = 3; "

@@ -51,16 +51,11 @@ within("spare: random sources crash", DELIVERY, 0, 0.7, PLAIN, CRASH,
        "workload.w.source = random; workload.w.duration = 300 s")
 within("a written max-degree wins", DEGREE, 6, 60, TREE, MINUTE, CHURN, "protocol.max-degree = 0")
 within("a written drain wins", DELIVERY, 0, 0.05, PLAIN, FILE, "scenario.drain = 10 s")
-within("a written settle wins", DELIVERY, 0.85, 0.91, DYNAMIC, UNSETTLED)
+within("a written settle wins", DELIVERY, 0.85, 0.91, DYNAMIC, UNSETTLED, "scenario.ties = by-number")
 
 equal(*([result(PLAIN, SPLIT, key).mean(metric) for metric in (DELIVERY, "latency_p99_ms", COST)]
         for key in ("", UNSETTLED)), "failure times keep their meaning")
 equal(result(DYNAMIC, CHURN).runs, result(DYNAMIC, CHURN, words=("--threads", 2)).runs, "threads change nothing")
 result(DYNAMIC, CRASH)
 equal(query("out")("SELECT min(time_s) FROM event"), [(5,)], "results have the scenario's times")
-
-# The root of a ternary tree adopts the three children of each crashed child: it has 5, then 7.
-for crashed, noted in ("1", False), ("1, 2", True):
-    notices = result(TREE, ROOT, "protocol.max-degree = 0", f"failure.f.nodes = {crashed}").notices
-    equal("more than doubled" in notices, noted, f"the degree note if {crashed} crash")
 end()
