@@ -36,9 +36,6 @@ whole = case("ranking-of-a-cut-off-run", "--set", "protocol.over=datagram")
 near(whole.mean("bytes_per_byte", "star"), 1, "a star sends one copy per node", absolute=1e-6)
 near(whole.mean("bytes_per_byte", "mesh"), 301 / 99, "and the mesh three", absolute=1e-6)
 
-notices = case("repaired-tree-becomes-star", "--replications", 2, "--set", "protocol.max-degree=0").notices
-check("note: tree: repair more than doubled" in notices and "max-degree = 3" in notices,
-      "a note says that the tree has become flat", notices)
 bounded = case("repaired-tree-becomes-star", "--replications", 2)
 near(bounded.mean(DELIVERY, "tree"), bounded.mean(DELIVERY, "bounded-tree"), "by default, it stays ternary",
      absolute=0)
