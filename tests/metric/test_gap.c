@@ -70,7 +70,8 @@ static void immediate_deliveries_leave_no_gap(void)
 
 enum { NODES = 130, GROUP_LAST = 69 };
 
-static char *random_scenario(GRand *random)
+/* Sets *interval to that of the workload "all", in ms. */
+static char *random_scenario(GRand *random, int *interval)
 {
     static const char *const designs[] = { "flood", "tree", "tree\nrepair = root\nrecover = yes", "mesh-pull",
                                            "gossip\nmode = push-pull" };
@@ -85,7 +86,7 @@ static char *random_scenario(GRand *random)
     int protocol = g_rand_int_range(random, 0, G_N_ELEMENTS(designs));
     int failure = g_rand_int_range(random, 0, G_N_ELEMENTS(faults));
     int warmup = g_rand_int_range(random, 0, 4);
-    int interval = g_rand_int_range(random, 300, 800);
+    *interval = g_rand_int_range(random, 300, 800);
 
     return g_strdup_printf("[scenario]\nduration = 9 s\nwarmup = %d s\n[network]\nlatency = uniform(10 ms, 200 ms)\n"
                            "[overlay]\nkind = random-regular\ndegree = 4\nnodes = %d\n[protocol]\nkind = %s\n"
@@ -93,11 +94,27 @@ static char *random_scenario(GRand *random)
                            "[workload all]\nkind = publish\npublications = 12\ninterval = %d ms\n"
                            "[workload some]\nkind = publish\npublications = 8\ngroup = g\nsource = random\n"
                            "interval = uniform(1 ms, 1200 ms)\n",
-                           warmup, NODES, designs[protocol], GROUP_LAST, faults[failure], interval);
+                           warmup, NODES, designs[protocol], GROUP_LAST, faults[failure], *interval);
+}
+
+/* The workload "all" has only one source, so its skipped publications count too. */
+static GArray *awaited_times(const RunResult *result, NodeId node, SimTime interval)
+{
+    GArray *times = g_array_new(FALSE, FALSE, sizeof(SimTime));
+    for (guint i = 0; i < result->publications->len; i++) {
+        const PublicationRow *row = &g_array_index(result->publications, PublicationRow, i);
+        bool is_to_all = strcmp(row->workload, "all") == 0;
+        if (!is_to_all && node <= GROUP_LAST && row->source != node && row->expected)
+            g_array_append_val(times, row->published);
+    }
+
+    for (SimTime due = 0; node != 0 && due < 12 * interval; due += interval)
+        g_array_append_val(times, due);
+    return times;
 }
 
 /* From each publication for the node to its next delivery, or else to the last such publication. */
-static SimTime longest_wait(const RunResult *result, NodeId node, SimTime warmup)
+static SimTime longest_wait(const RunResult *result, NodeId node, SimTime warmup, SimTime interval)
 {
     g_autoptr(GArray) times = g_array_new(FALSE, FALSE, sizeof(SimTime));
     for (guint i = 0; i < result->deliveries->len; i++)
@@ -107,22 +124,22 @@ static SimTime longest_wait(const RunResult *result, NodeId node, SimTime warmup
     SimTime longest = 0;
     SimTime first_open = SIM_NEVER;
     SimTime last = 0;
-    for (guint i = 0; i < result->publications->len; i++) {
-        const PublicationRow *row = &g_array_index(result->publications, PublicationRow, i);
-        bool member = node <= GROUP_LAST || strcmp(row->workload, "all") == 0;
-        if (!member || row->source == node || !row->expected || row->published < warmup)
+    g_autoptr(GArray) awaited = awaited_times(result, node, interval);
+    for (guint i = 0; i < awaited->len; i++) {
+        SimTime due = g_array_index(awaited, SimTime, i);
+        if (due < warmup)
             continue;
 
         SimTime next = SIM_NEVER;
         for (guint t = 0; t < times->len; t++)
-            if (g_array_index(times, SimTime, t) >= row->published)
+            if (g_array_index(times, SimTime, t) >= due)
                 next = MIN(next, g_array_index(times, SimTime, t));
 
-        last = MAX(last, row->published);
+        last = MAX(last, due);
         if (next == SIM_NEVER)
-            first_open = MIN(first_open, row->published);
+            first_open = MIN(first_open, due);
         else
-            longest = MAX(longest, next - row->published);
+            longest = MAX(longest, next - due);
     }
     return MAX(longest, last - first_open);
 }
@@ -148,15 +165,17 @@ static void the_gap_follows_from_the_stored_deliveries(void)
 {
     g_autoptr(GRand) random = g_rand_new_with_seed(1);
     for (uint32_t i = 0; i < lighter(100); i++) {
-        g_autofree char *text = random_scenario(random);
+        int interval;
+        g_autofree char *text = random_scenario(random, &interval);
         g_autoptr(Plan) plan = plan_text(text);
         g_autoptr(RunResult) result = run_plan(plan, i, true);
         g_autoptr(RunResult) threaded = run_plan_threads(plan, i, false, 2);
 
+        SimTime warmup = plan->scenarios[0]->settings.warmup;
         SimTime longest = 0;
         for (NodeId v = 0; v < NODES; v++)
-            if (!went_down(result, v, plan->scenarios[0]->settings.warmup))
-                longest = MAX(longest, longest_wait(result, v, plan->scenarios[0]->settings.warmup));
+            if (!went_down(result, v, warmup))
+                longest = MAX(longest, longest_wait(result, v, warmup, interval * SIM_MS));
 
         g_assert_null(threaded->one_thread);
         g_assert_cmpfloat(metric_value(result, GAP), ==, (double)longest / 1e6);
