@@ -38,12 +38,12 @@ typedef enum {
 } ResultsPurpose;
 
 typedef struct {
-    char *results;    /* a directory of results, or its results.db */
-    Plan *plan;       /* of the scenario files; NULL if the command has named results */
-    char **overrides; /* of the plan */
-    char *files;      /* the scenario files and options, for a command to try next; NULL: it names `results` */
-    const char *text; /* for PURPOSE_DRAW: that of the plan; NULL: the stored one */
-    char *without;    /* for PURPOSE_DRAW: see SampleRange */
+    char *results;       /* a directory of results, or its results.db */
+    Plan *plan;          /* of the scenario files; NULL if the command has named results */
+    char **overrides;    /* of the plan */
+    char *files;         /* the scenario files and options, for a command to try next; NULL: it names `results` */
+    const char *text;    /* for PURPOSE_DRAW: that of the plan; NULL: the stored one */
+    char *without;       /* for PURPOSE_DRAW: see SampleRange */
     Simulated simulated; /* empty for PURPOSE_DRAW; only the samples without a plan; `run` reports failed runs */
     DrawingLock lock;    /* keeps the results from being replaced while they are read; valid if `results` is set */
 } ResultsSource;

@@ -73,16 +73,16 @@ check("--replications" not in printed("run", scenario(FIVE), "--fresh", "-j1"), 
 
 if shutil.which("gnuplot"):
     equal(drawn_runs(scenario(LOSSY + "[scenario] replications = 7")), [7], "plot simulates the missing runs")
-    equal(drawn_runs(scenario(FIVE)), [7], "it draws all stored runs")
-    equal(drawn_runs("s.ini", "--replications=6"), [6], "unless an option selects some")
+    equal(drawn_runs(scenario(FIVE)), [5], "it draws those that the file asks for")
+    equal(drawn_runs("s.ini", "--replications=6"), [6], "or an option")
 
     # The map shows the typical one of the runs that are drawn.
     shutil.rmtree("results")
     few, many = drawn_map("--replications=1"), drawn_map("--replications=9")
     check(few != many, "the first run is not the typical one of nine")
-    equal([drawn_map("--replications=1"), drawn_map()], [few, many], "a map does not depend on earlier commands")
+    equal([drawn_map("--replications=1"), drawn_map("--replications=9")], [few, many], "a map does not depend on earlier commands")
 
 text("run", "s.ini", "--replications=9", "-j1")
 said = printed("run", scenario(FIVE), "-j1")
-check("8 stored runs" in said and "--replications 5" in said, "run says how to repeat a part of the stored runs", said)
+check("8 stored runs" in said and "plot s.ini" in said, "run names the file for a part of the stored runs", said)
 end()

@@ -140,8 +140,11 @@ check("66 have no links" in said.getvalue(), "a graph with too few nodes gets a 
 assert CLUB.degree[0] == 16
 check(pandas.DataFrame.equals(first, banyan.run(MINE, [Mine], output="mine")), "reading a graph does not change it")
 CLUB.add_edge(0, 50)
-check("notebook.py" in refused(MINE, [Mine], output="mine"), "a new link does")
-stored, = pathlib.Path("mine").rglob("notebook.py")
+before = {*pathlib.Path("mine").rglob("notebook.py")}
+with contextlib.redirect_stderr(io.StringIO()) as said:
+    banyan.run(MINE, [Mine], output="mine")
+check("plug-in has changed" in said.getvalue(), "a new link does", said.getvalue())
+stored, = {*pathlib.Path("mine").rglob("notebook.py")} - before
 equal([lab.banyan("why", "mine", *words).returncode for words in ([], ["--plugin", stored])], [2, 0],
       "the plug-in is stored, and loaded only on request")
 

@@ -103,7 +103,7 @@ static bool store_runs(const Choice *choice, const Plan *plan, const char *direc
 /* ---- the earlier answer ---- */
 
 typedef struct {
-    char *text;         /* of chosen.ini as `choose` wrote it; NULL: unknown */
+    char *text; /* of chosen.ini as `choose` wrote it; NULL: unknown */
     bool has_results;
     bool added_runs;    /* the results have runs that are not from `choose` */
     bool has_additions; /* they have tables or columns of the user */

@@ -127,9 +127,12 @@ class User:
         self.additions = {name: sql for name, sql in self.additions.items() if has_addition("r", sql)}
         return done.returncode != 2
 
+    def draw(self):
+        self.command(["plot r"])
+
     def sequence(self):
         actions = {self.edit: 3, self.write_file: 3, self.write_database: 1, self.extend_database: 3,
-                   self.link_files: 2, self.link_directory: 1, self.command: 3}
+                   self.link_files: 2, self.link_directory: 1, self.command: 3, self.draw: 2}
         for action in self.random.choices([*actions], actions.values(), k=self.random.randint(5, 11)):
             action()
         while not self.command(STORING):

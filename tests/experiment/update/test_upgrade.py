@@ -13,9 +13,13 @@ from lab import BANYAN, banyan, check, end, equal, query, text, write
 from stored import BASE, alter, connect, each_in_its_directory, run, swept
 
 RELEASED = Path(__file__).resolve().parents[2] / "released"
+REMOVED = ("recovery_ms", "outage_ms", "recovered_share", "delivery_drop_ms", "delivery_recovered",
+           "delivery_ratio_at_send")       # a metric that Banyan no longer has is no difference
+LISTED = 50
 PAIRS = """FROM old.run a JOIN main.run b USING (variant, point, replication)
            JOIN then_ ON then_.run = a.id LEFT JOIN now ON now.run = b.id AND now.name = then_.name
-           WHERE then_.name NOT IN ('wall_s', 'events_per_s') AND ((then_.value IS NULL) <> (now.value IS NULL)
+           WHERE then_.name NOT IN ('wall_s', 'events_per_s') AND NOT is_removed(then_.name)
+           AND ((then_.value IS NULL) <> (now.value IS NULL)
            OR abs(then_.value - now.value) > 1e-12 * abs(then_.value) + 1e-6 * (then_.name LIKE '%!_ms%' ESCAPE '!')
            OR then_.denominator > 0 AND abs(then_.denominator - now.denominator) > 1e-12 * then_.denominator)"""
 
@@ -23,6 +27,7 @@ PAIRS = """FROM old.run a JOIN main.run b USING (variant, point, replication)
 def expected(copy="r/earlier/1"):
     """Returns the numbers of differing and of common runs, and for each changed metric its runs and largest change."""
     with connect("r") as db:
+        db.create_function("is_removed", 1, lambda name: name.partition("[")[0] in REMOVED)
         db.executescript(f"ATTACH 'file:{copy}/results.db?immutable=1' AS old;"
                          "CREATE TEMP TABLE then_ AS SELECT * FROM old.metric;"
                          "CREATE TEMP TABLE now AS SELECT * FROM main.metric; CREATE INDEX temp.i ON now(run, name)")
@@ -65,8 +70,11 @@ def releases():
 
         unpack(scenario)
         done = banyan("run", scenario, "-o", "r", "-j", 1, "--update", "--format", "none")
-        equal(verdict(done.stderr), expected(), f"{scenario.parent.name} {scenario.stem}")
-        changed += expected()[0] > 0
+        got, (differing, common, metrics) = verdict(done.stderr), expected()
+        if got and len(got[2]) == LISTED < len(metrics):
+            metrics = {name: metrics.get(name) for name in got[2]}
+        equal(got, (differing, common, metrics), f"{scenario.parent.name} {scenario.stem}")
+        changed += differing > 0
     check(changed > 0, f"{changed} of these studies change")
 
 
