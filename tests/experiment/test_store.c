@@ -102,7 +102,7 @@ static void a_stored_run_is_read_back_unchanged(Place *place, gconstpointer unus
             "delivery_ratio\nlatency_mean_ms\nevents\nwall_s\nevents_per_s");
     answers(place, "SELECT value, numerator FROM metric WHERE name = 'events_per_s'", "8008.0|NULL");
     answers(place, "SELECT key FROM meta ORDER BY key",
-            "details\nhash\ninputs\nlibraries\noverrides\npath\nphrases\nplugins\nscenario\nschema\n"
+            "details\nfallbacks\nhash\ninputs\nlibraries\noverrides\npath\nphrases\nplugins\nscenario\nschema\n"
             "seed\nstem\ntitle\nversion");
     answers(place, "SELECT value FROM meta WHERE key = 'scenario'", "[gossip]\nfanout = 4\n");
     answers(place, "PRAGMA journal_mode", "delete");

@@ -160,7 +160,8 @@ check("unknown column 'rol'; did you mean 'role'?" in said, "column() names the 
 
 for replications, partial in (3, False), (2, True):
     with contextlib.redirect_stderr(io.StringIO()) as notes:
-        banyan.run(CHAIN, set={"scenario.replications": replications}, output="fewer", table="summary")
+        banyan.run(CHAIN, set={"scenario.replications": replications}, output="fewer")
+        banyan.load("fewer", "summary")
     equal(('"summary" covers' in notes.getvalue(), "2 of the 3 stored" in notes.getvalue()), (partial, partial),
           f"a summary of {replications} of 3 runs has a note only if it omits some")
 
@@ -178,7 +179,7 @@ check("1 of 2 runs failed" in said and "banyan run" not in said, "nor for result
 said = refused("split.ini", output="kept", force=True)
 check("split.ini' --only 'b:0:0' -o 'kept' --force" in said, "a command keeps its options", said)
 said = refused(CHAIN, output="kept")
-check("fresh=True" in said and "update=True" in said and " --" not in said, "advice names arguments", said)
+check("update=True" in said and " --" not in said, "advice names arguments", said)
 
 if shutil.which("gnuplot"):
     banyan.run("figures-list-shrinks.ini", output="drawn")
@@ -300,7 +301,7 @@ if shutil.which("gnuplot"):
     banyan.run(["line.ini", "circle.ini"], set={"overlay.nodes": 7}, output="results/line+circle", update=True)
     with contextlib.redirect_stderr(io.StringIO()) as notes:
         caption = banyan.figures(["line.ini", "circle.ini"])["summary"].caption
-    check("7 nodes" in caption and "overlay.nodes=7" in notes.getvalue(), "it names their stored options", caption)
+    check("4 nodes" in caption and "overlay.nodes=7" in notes.getvalue(), "which mean the files, without options", caption)
 check("circle.ini:" in refused([CHAIN, write("circle.ini", CHAIN + "degree = 2\n")])
       and "no scenario" in refused([]), "errors name the file")
 
@@ -314,8 +315,8 @@ for name, fewer in ("written", {"scenario.replications": 20}), ("auto", AUTO):
     with contextlib.redirect_stderr(io.StringIO()) as notes:
         summary = banyan.load(name, "summary")
     equal((len(runs), banyan.load(name, "series")["run"].nunique(), summary["n"].max(),
-           "20 of the 25" in notes.getvalue()), (25, 25, 20, True),
-          f"only the summary omits further stored runs, with a note: {name}")
+           "20 of the 25" in notes.getvalue()), (20, 25, 20, True),
+          f"run() omits further stored runs, and load() only in the summary, with a note: {name}")
 
 with tarfile.open(backend.build_sdist(".")) as archive:
     archive.extractall("source")
