@@ -61,7 +61,7 @@ static inline RunResult *synthetic_result(uint64_t seed)
 static inline Plan *synthetic_template(void)
 {
     const char *text = "[network]\nlatency = 1 ms\n[overlay]\nkind = chain\nnodes = 4\n[protocol]\nkind = flood\n"
-                       "[workload w]\nkind = publish\n";
+                       "[workload w]\nkind = publish\n[scenario]\nreplications = 3\n";
     return plan_parse(text, strlen(text), "chain.ini", NULL, NULL);
 }
 
