@@ -101,8 +101,11 @@ def claims():
 
 
 def unequal_middle_case():
-    said = lines("[variant chain] [variant star] overlay.kind = star; failure.f.at = 2 s; [case a] "
-                 "[case b] failure.f.kind = crash; failure.f.nodes = 1; [case c] network.latency = 20 ms")
+    write("three.edges", "0 1\n0 2\n")
+    study = ("[variant chain] [variant given] overlay.kind = file; overlay.path = three.edges; [case a] "
+             "[case b] overlay.nodes = 5; [case c] network.latency = 20 ms")
+    check("Unequal" not in lines(study.replace("nodes = 5", "nodes = 3")), "three nodes each are equal")
+    said = lines(study)
     check("Unequal" in said, "a difference in the middle case is named", said)
 
 

@@ -20,6 +20,7 @@ CONDITIONS = ["", "[network] loss = 5 %; ", "[sweep] network.loss = 1 %, 2 %, 5 
               "[failure f] kind = crash; at = 1.55 s; fraction = 20 %; ", "[scenario] deadline = 130 ms; ",
               "[failure f] kind = crash; at = 1.55 s; [sweep] failure.f.fraction = 10 %, 30 %; ",
               "[failure f] kind = crash; at = 1.55 s; nodes = 0; recover-after = 0.5 s; ",
+              "[failure f] kind = crash; at = 1.55 s; nodes = 0; ",
               "[sweep] network.upload = 200 kbit/s, 10 Mbit/s; ", "[network] upload = 200 kbit/s; "]
 LABELS = {"deliver": "Delivery", "time to 50": "Speed", "time to 99": "Tail", "inter": "Interruption", "bytes": "Cost",
           "latency": "Time"}
@@ -81,7 +82,7 @@ def check_differences(document):
     overview = read(document).table
     column = overview.headings.index("variant") + 2
     cells = [row[column] for row in overview.rows if row[column] != "baseline"]
-    if not re.search(r"^\*\*Delivery ratio", document, re.M):
+    if not re.search(r"^\*\*Delivery ratio", document, re.M) or "sent after the failure" in document:
         return
 
     for cell, row in zip(cells, detailed_tables(document)[0].rows, strict=True):

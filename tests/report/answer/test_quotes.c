@@ -20,7 +20,7 @@ static void the_subject_is_what_the_scenario_cares_about(void)
 #define OF_200(count) "delivery_ratio: " #count "/200; histogram latency: 10e6*" #count
 #define GROWING AT(a, 4) ALL HOPS(1) WORST(20) AT(a, 5) STOPS_AT(90, 30) HOPS(2) WORST(30)
     static const Described rows[] = {
-        { GROWING, "Delivered, by nodes from 4 to 5: falls from 100.0 % to 90.0 %. With nodes = 5, *" },
+        { GROWING, "Delivered, by nodes from 4 to 5: falls from 100.0 % to 90.0 %; *. With nodes = 5, *" },
         { PLOT(overlay.nodes, hops_max) GROWING, "*hops*, by nodes from 4 to 5: rises from 1 to 2*" },
         { PLOT(overlay.nodes, bars(hops_max)) GROWING, "*hops*, by nodes from 4 to 5: rises from 1 to 2*" },
         { PLOT(time, available) GROWING, "Delivered, *" },
