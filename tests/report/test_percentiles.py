@@ -113,7 +113,8 @@ check(re.search(rf"\b{value:.0f}\b", text("run", "s.ini", "-o", "out")), "the sc
 
 text("plot", "out", "--metric", "latency_p99_ms", "-o", "figures")
 with open("figures/data/metric-latency_p99_ms.tsv", encoding="utf-8") as file:
-    check(any(abs(float(number) - value) < 0.01 for number in re.findall(r"\d+\.\d+", file.read())), "the figure")
+    data = file.read()
+check(repr(value) in data, "the figure", data[-400:])
 
 text("run", "s.ini", "-o", "out", "--replications", 3, "--format", "none")
 equal(rows(f"SELECT n, pooled IS NOT NULL FROM summary WHERE {own}")[0][1], 1, "SQL stays pooled with fewer runs")

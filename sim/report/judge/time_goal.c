@@ -36,6 +36,7 @@ Expect goal_as_share(const Expect *goal)
     const MetricCases *cases = metric_cases(declared);
     g_autofree char *ratio = cases ? g_strconcat(cases->share, strchr(goal->metric, '['), NULL) : NULL;
     share.metric = (char *)g_intern_string(ratio ? ratio : WORK_COMPLETED);
+    share.pooled = true; /* like the percentile */
     share.op = EXPECT_GE;
     share.value = percentile_level(declared);
     return share;

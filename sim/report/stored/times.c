@@ -163,7 +163,7 @@ static RowTimes *row_times_new(const Samples *samples, RowId row, const char *me
     times->cases = counted < 0 ? g_array_new(FALSE, FALSE, sizeof(Sample))
                                : samples_runs(samples, row.variant, row.point, (guint)counted);
 
-    bool is_complete = true;
+    bool is_complete = counted >= 0 || samples_find(samples->metrics, metric) < 0;
     for (guint i = 0; i < times->cases->len; i++) {
         const Sample *cases = &g_array_index(times->cases, Sample, i);
         guint index = index_of_row(samples, row);

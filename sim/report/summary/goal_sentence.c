@@ -261,7 +261,8 @@ static void append_stretch(const Sentence *sentence, const Stretch *stretch)
         series_append_stretch(stretch->out, stretch->first, stretch->end);
     append_restriction(sentence, stretch);
 
-    const char *opening = names_share(sentence, stretch) ? ": " : " (";
+    bool is_clause = names_share(sentence, stretch) && stretch->out->series->rows->len == 1;
+    const char *opening = is_clause ? ": " : " (";
     guint first = is_met(stretch) ? 0 : verdict_at(stretch, stretch->first)->goal;
     guint end = is_met(stretch) ? sentence->verdicts->len : first + 1;
     for (guint goal = first; goal < end; goal++) {
@@ -271,7 +272,7 @@ static void append_stretch(const Sentence *sentence, const Stretch *stretch)
 
     series_append_overload(stretch->out, stretch->first, stretch->end);
     series_append_remark(stretch->out, stretch->first, stretch->end, is_unproven, "not proven");
-    if (!names_share(sentence, stretch))
+    if (!is_clause)
         g_string_append_c(text, ')');
 }
 

@@ -19,7 +19,7 @@ static double shortfall(Expect goal, bool surely)
         runs[i] = &measured[i];
     }
 
-    char metric[] = "latency_p99_ms";
+    char metric[] = "latency_mean_ms";
     goal.metric = metric;
     g_autoptr(GPtrArray) goals = g_ptr_array_new();
     g_ptr_array_add(goals, &goal);

@@ -31,12 +31,9 @@ CALLS = Path(HERE, "studies/call-or-queue.ini").read_text(encoding="utf-8").part
 
 
 def time_to(percent, runs):
-    """Each run is a list of times, in which a miss is infinite.  All runs have the same weight."""
-    share = 0
-    for time, count in sorted((time, len(times)) for times in runs for time in times):
-        share += Fraction(100, count * len(runs))
-        if share >= percent:
-            return time
+    """Each run is a list of times, in which a miss is infinite."""
+    times = sorted(time for times in runs for time in times)
+    return times[math.ceil(Fraction(percent * len(times), 100)) - 1]
 
 
 def check_times(what, runs_of):

@@ -73,7 +73,8 @@ static void a_winner_needs_a_significant_difference(void)
 #define MISSES_NONE(ms) TAIL("latency_p99_ms", "delivery_ratio: 200", "latency", ms, ms, 3)
 #define CALLS(done, fast, slow, others) \
     TAIL("completion_p99_ms", "completed_ratio: " #done, "completion", fast, slow, others)
-#define OF_SET(ms, count) "latency_p99_ms[nodes.x]: " #ms "*5; delivery_ratio[nodes.x]: " #count "/100*5;"
+#define OF_SET(count, fast, slow, others) \
+    TAIL("latency_p99_ms[nodes.x]", "delivery_ratio[nodes.x]: " #count, "latency[nodes.x]", fast, slow, others)
 #define OVERLOADED "; overloaded_nodes: 1"
 
 static const struct {
@@ -108,8 +109,8 @@ static const struct {
     { MISSES_TWO(10, 19) B MISSES_NONE(20) "; DELETE FROM histogram", OBSTACLE_MISSES },
     { CALLS(198, 10, 19, 1) B CALLS(200, 20, 20, 3), OBSTACLE_NONE },
     { CALLS(198, 10, 20, 1) B CALLS(200, 20, 20, 3), OBSTACLE_MISSES },
-    { OF_SET(10, 99) MISSES_TWO(10, 19) B OF_SET(20, 100) MISSES_NONE(90), OBSTACLE_NONE },
-    { OF_SET(10, 99) MISSES_TWO(10, 30) B OF_SET(20, 100) MISSES_NONE(90), OBSTACLE_MISSES },
+    { OF_SET(198, 10, 19, 1) B OF_SET(200, 20, 20, 3), OBSTACLE_NONE },
+    { OF_SET(198, 10, 30, 1) B OF_SET(200, 20, 20, 3), OBSTACLE_MISSES },
 
     { WORK(2, 9, 1) B WORK(1, 10, 1), OBSTACLE_LESS_WORK },
     { WORK(1, 9, 1) B WORK(1, 10, 1), OBSTACLE_NONE },

@@ -116,7 +116,6 @@ static void passing_damage_is_at_most_twice_the_worst_run(void)
 
 #define WHOLE "delivery_ratio"
 #define OF_FAILURE "delivery_ratio_failure"
-#define DUE(count) "; run_facts(publications_due_during) VALUES (" #count ")"
 #define BOTH "; histogram latency: 0 20 30; histogram latency_during: 20 30 30"
 
 static void shares_count_the_latencies_up_to_the_limit(void)
@@ -126,10 +125,10 @@ static void shares_count_the_latencies_up_to_the_limit(void)
         double share;        /* of the last run, within 20 ns; NaN: not stored */
         SimTime median;
     } rows[] = {
-        { WHOLE ": 3/4" BOTH DUE(1), 0.5, 20 },
-        { OF_FAILURE ": 3/4" BOTH DUE(1), 0.25, 30 },
-        { OF_FAILURE ": 3/4" BOTH DUE(0), 0.5, 20 },
-        { OF_FAILURE ": 4/4" BOTH DUE(1), NAN, 0 },
+        { WHOLE ": 3/4" BOTH, 0.5, 20 },
+        { OF_FAILURE ": 3/4" "; histogram latency: 0 20 30 30; histogram latency_during: 20 30 30", 0.25, 30 },
+        { OF_FAILURE ": 3/4; histogram latency: 0 20 30", 0.5, 20 },
+        { OF_FAILURE ": 4/4; histogram latency: 0 20 30", NAN, 0 },
         { WHOLE ": 4/4" BOTH, 0.5, 20 },
         { WHOLE ": 1/4" BOTH, 0.25, 20 },
         { WHOLE ": 0.5" BOTH, NAN, 0 },
