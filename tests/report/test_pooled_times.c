@@ -24,7 +24,8 @@ static RunTimes *draw_run(GRand *random, Outage outage)
     double late = g_rand_double(random) < outage.rate ? outage.hit : 0;
     for (int i = 0; i < TIMES; i++) {
         bool is_late = g_rand_double(random) < late;
-        histogram_add(&times, (uint64_t)(is_late ? g_rand_double_range(random, 1e9, 2e9) : 1e8 * g_rand_double(random)));
+        histogram_add(&times,
+                      (uint64_t)(is_late ? g_rand_double_range(random, 1e9, 2e9) : 1e8 * g_rand_double(random)));
     }
 
     g_autoptr(GArray) bins = g_array_new(FALSE, FALSE, sizeof(HistogramRow));

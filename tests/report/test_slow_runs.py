@@ -80,7 +80,7 @@ check(not any(is_proven("--seed", seed, "--replications", 4, goal=limit("latency
               for seed in (1, 2, 3, 4)), "no path of a mesh overtakes a paused rack")
 
 # No run has a crash, so every delivery takes at most 30 ms.
-RARE = {"failure": "kind = crash\nprobability = 0.1 %", "goal": limit("latency_p99_ms", 100)}
+RARE = {"failure": "kind = crash\nprobability = 0.1 %", "goal": limit("latency_p50_ms", 100)}
 RECOVERS = "tree\nrepair = grandparent\nrecover = yes"
 check(not is_proven(protocol=RECOVERS, **RARE), "a rare outage can make a recovering tree slow")
 check(is_proven(**RARE), "but not a plain tree")

@@ -43,7 +43,8 @@ static GoalRuns runs_for(const Tuning *tuning, const Candidate *setting, const E
         return runs;
 
     bool is_of_share = goal_counts_misses(goal, samples);
-    g_autoptr(GArray) stored = is_of_share ? goal_shares(goal, samples, (RowId){ v, p }) : samples_runs(samples, v, p, (guint)m);
+    g_autoptr(GArray) stored =
+        is_of_share ? goal_shares(goal, samples, (RowId){ v, p }) : samples_runs(samples, v, p, (guint)m);
     for (guint i = 0; i < stored->len; i++) {
         const Sample *run = &g_array_index(stored, Sample, i);
         uint32_t number = run->replication - tuning->plan->first_replication;
@@ -56,7 +57,8 @@ static GoalRuns runs_for(const Tuning *tuning, const Candidate *setting, const E
         runs.baseline = samples_runs(samples, (guint)base, p, (guint)m);
         runs.baseline_exposure = samples_exposure(samples, (guint)base, p, goal->metric);
     }
-    runs.exposure = is_of_share ? goal_share_exposure(goal, samples, (RowId){ v, p }) : samples_exposure(samples, v, p, goal->metric);
+    runs.exposure = is_of_share ? goal_share_exposure(goal, samples, (RowId){ v, p })
+                                : samples_exposure(samples, v, p, goal->metric);
 
     if (is_interruption(goal->metric)) {
         Expect ratio = { .metric = HEADLINE_OF_FAILURE };

@@ -144,8 +144,7 @@ static void add_headline(GString *text, const Tuning *tuning)
     if (best) {
         g_autofree char *name = name_of(tuning, best), *value = cost_text(tuning, best);
         g_string_append_printf(text, "%s %s the cheapest setting %s %s.  Its cost (%s) is %s.", name,
-                               tuning_open_cost(tuning) ? "may be" : "is", winning_words(tuning), goals, cost,
-                               value);
+                               tuning_open_cost(tuning) ? "may be" : "is", winning_words(tuning), goals, cost, value);
     } else {
         g_string_append_printf(text, "No setting %s %s%s.", close ? "is known to meet" : "meets", goals,
                                count_in(tuning, CANDIDATE_OVERLOADED, NULL) ? " without overload" : "");

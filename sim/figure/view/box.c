@@ -136,6 +136,8 @@ PlotSheet *plot_box(Samples *samples, const PlotAsk *ask)
     else if (runs.most < 2)
         g_string_assign(rows.sheet->statistics, "One run.");
     else
-        g_string_printf(rows.sheet->statistics, runs.is_pooled ? "Pooled over %s." : "Each percentile is the mean of %s.", run_count_text(runs));
+        g_string_printf(rows.sheet->statistics,
+                        runs.is_pooled ? "Pooled over %s." : "Each percentile is the mean of %s.",
+                        run_count_text(runs));
     return rows_end(&rows);
 }

@@ -298,16 +298,25 @@ double pooled_times_within(const PooledTimes *pool, const RunTimes *run, double 
 
 /* ---- intervals ---- */
 
-/* The share of all arrivals that take at most `limit`. */
+/* The share of all arrivals that take at most `limit`.  If a few runs have most of the late ones, worse runs have
+ * probably been missed, so the interval reaches as far down as that of any skewed share. */
 static Estimate share_within(const PooledTimes *pool, double limit, double confidence)
 {
     g_autofree double *within = g_new(double, pool->run_count);
     g_autofree double *all = g_new(double, pool->run_count);
+    g_autofree double *shares = g_new(double, pool->run_count);
+    guint count = 0;
     for (guint r = 0; r < pool->run_count; r++) {
-        within[r] = pooled_times_within(pool, pool->runs[r], limit);
-        all[r] = run_times_count(pool->runs[r]);
+        within[count] = pooled_times_within(pool, pool->runs[r], limit);
+        all[count] = run_times_count(pool->runs[r]);
+        shares[count] = within[count] / all[count];
+        count += all[count] > 0;
     }
-    return estimate_of_share(statistics_ratio(within, all, pool->run_count, confidence), confidence);
+
+    Estimate pooled = estimate_of_share(statistics_ratio(within, all, count, confidence), confidence);
+    Estimate mean = statistics_share(shares, count, confidence);
+    pooled.low = fmin(pooled.low, pooled.value - (mean.value - mean.low));
+    return pooled;
 }
 
 /* Finds, by bisection, the first time at which an end of the interval of the share reaches the level. */

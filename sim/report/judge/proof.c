@@ -146,10 +146,9 @@ static double runs_to_prove(const Expect *expect, const Samples *samples, const 
 {
     RowId row = verdict->row;
     const Expect *goal = &verdict->goal;
-    g_autoptr(GArray) runs =
-        verdict->is_of_share
-            ? goal_shares(expect, samples, row)
-            : samples_runs(samples, row.variant, row.point, (guint)samples_find(samples->metrics, goal->metric));
+    g_autoptr(GArray) runs = verdict->is_of_share ? goal_shares(expect, samples, row)
+                                                  : samples_runs(samples, row.variant, row.point,
+                                                                 (guint)samples_find(samples->metrics, goal->metric));
 
     double trials = runs_trials(goal->metric, runs);
     bool has_minimum = goal->op == EXPECT_GE || goal->op == EXPECT_GT || goal->op == EXPECT_WITHIN;
@@ -251,7 +250,8 @@ static char *reason_text(const Expect *expect, const Doubt *doubt)
 
     g_autofree char *low = digits_format("%.15g", expectation_rounded(goal, observed->low, 4));
     g_autofree char *high = digits_format("%.15g", expectation_rounded(goal, observed->high, 4));
-    return g_strdup_printf("the 95 %% confidence interval of %s is %s to %s", doubt->verdict.is_of_share ? "the share in time" : expect->metric, low, high);
+    return g_strdup_printf("the 95 %% confidence interval of %s is %s to %s",
+                           doubt->verdict.is_of_share ? "the share in time" : expect->metric, low, high);
 }
 
 char *proof_note(const Plan *plan, const Samples *samples, const GArray *verdicts)

@@ -163,7 +163,8 @@ static Difference difference_compute(const Samples *samples, EntryKey key)
     g_autoptr(GArray) runs = samples_runs(samples, key.variant, key.point, key.metric);
     g_autoptr(GArray) partners = samples_runs(samples, key.against, key.against_point, key.metric);
     RowPair rows = { { key.variant, key.point }, { key.against, key.against_point } };
-    bool are_percentiles = percentile_is_pooled(samples, rows.other, name) && percentile_is_pooled(samples, rows.base, name);
+    bool are_percentiles =
+        percentile_is_pooled(samples, rows.other, name) && percentile_is_pooled(samples, rows.base, name);
     Paired paired = are_percentiles ? percentile_subtract(samples, rows, name, runs, partners)
                                     : row_pair_subtract(samples, rows, name, runs, partners, pooled);
     if (pooled && isnan(paired.difference.value)) /* one variant has delivered nothing in the pairs */
@@ -177,8 +178,8 @@ static Difference difference_compute(const Samples *samples, EntryKey key)
         paired.difference.exact = true;
         paired.difference.low = paired.difference.high = paired.difference.value;
     }
-    return (Difference){ value_in_runs(samples, rows.other, key.metric, runs, pooled), value_in_runs(samples, rows.base, key.metric, partners, pooled),
-                         paired };
+    return (Difference){ value_in_runs(samples, rows.other, key.metric, runs, pooled),
+                         value_in_runs(samples, rows.base, key.metric, partners, pooled), paired };
 }
 
 Difference row_pair_difference(const Samples *samples, DifferenceKind kind, RowPair rows, guint metric)

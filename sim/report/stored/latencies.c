@@ -37,7 +37,8 @@ bool latencies_match_ratio(const Samples *samples, const char *ratio)
         return false;
 
     for (guint i = 0; i < row_count(samples); i++)
-        if (times_of_ratio(samples, ratio, (RowId){ i / samples->points->len, i % samples->points->len })->has_other_cases)
+        if (times_of_ratio(samples, ratio, (RowId){ i / samples->points->len, i % samples->points->len })
+                ->has_other_cases)
             return false;
     return true;
 }
@@ -114,7 +115,8 @@ static GArray *shares_against(const Samples *samples, const char *ratio, RowId r
         Sample *run = &g_array_index(shares, Sample, i);
         guint partner;
         if (g_array_binary_search(partners, run, compare_u32, &partner))
-            run->value = CLAMP(g_array_index(partners, Sample, partner).value, g_array_index(certain, Sample, i).value, run->value);
+            run->value = CLAMP(g_array_index(partners, Sample, partner).value, g_array_index(certain, Sample, i).value,
+                               run->value);
     }
     return shares;
 }

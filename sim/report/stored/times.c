@@ -100,7 +100,8 @@ static void add_own_percentiles(Histograms *histograms, const Samples *samples, 
 
     for (guint row = 0; histogram && row < row_count(samples); row++) {
         guint count;
-        const Sample *runs = samples_of(samples, row / samples->points->len, row % samples->points->len, metric, &count);
+        const Sample *runs =
+            samples_of(samples, row / samples->points->len, row % samples->points->len, metric, &count);
         for (guint i = 0; i < count; i++) {
             RunTimes *times = histograms_find(histograms, histogram, row, runs[i].replication);
             if (times)
@@ -259,7 +260,8 @@ static GArray *percentiles_of_runs(const RowTimes *times, double level)
     for (guint i = 0; i < times->runs->len; i++) {
         const RunTimes *run = times->runs->pdata[i];
         g_autoptr(PooledTimes) alone = pooled_times_new(&run, 1, times->deadline);
-        Sample own = { g_array_index(times->cases, Sample, i).replication, pooled_times_quantile(alone, level), NAN, NAN };
+        Sample own = { g_array_index(times->cases, Sample, i).replication, pooled_times_quantile(alone, level), NAN,
+                       NAN };
         if (!isnan(own.value))
             g_array_append_val(values, own);
     }

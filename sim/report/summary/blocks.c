@@ -50,7 +50,8 @@ void setup_add_to_document(Document *document, const Samples *samples)
 
 static void add_headings(Table *table, const SummaryColumn *column)
 {
-    const char *value = metric_text(measure_find(column->metric ? column->metric : ""), METRIC_HISTOGRAM) ? "value" : "mean";
+    const char *value =
+        metric_text(measure_find(column->metric ? column->metric : ""), METRIC_HISTOGRAM) ? "value" : "mean";
     if (column->group)
         table_column(table, 'r', column->group, column->heading);
     else

@@ -50,10 +50,9 @@ static void set_label(TimeMetric *metric, bool is_of_work)
 {
     const char *time = is_of_work ? "time per call or message" : "latency";
     const char *verb = is_of_work ? "completed" : "delivered";
-    g_autofree char *label =
-        isnan(metric->level)
-            ? g_strdup_printf("%s within %s", verb, metric->argument)
-            : g_strdup_printf("%s p%s", time, metric_text(&metric->declared, METRIC_PERCENTILE));
+    g_autofree char *label = isnan(metric->level)
+                                 ? g_strdup_printf("%s within %s", verb, metric->argument)
+                                 : g_strdup_printf("%s p%s", time, metric_text(&metric->declared, METRIC_PERCENTILE));
     metric->declared.label = g_intern_string(label);
 }
 
@@ -69,12 +68,15 @@ static TimeMetric *time_metric_new(const char *name)
     char *base = g_strndup(name, strcspn(name, "["));
     metric->argument = g_steal_pointer(&argument);
     if (isnan(metric->level)) {
-        metric->declared = (MetricName){ base, "%", NULL, BETTER_HIGHER, 0,
-                                         "share of the expected deliveries, calls or messages that arrive in this time" };
+        metric->declared =
+            (MetricName){ base, "%",
+                          NULL, BETTER_HIGHER,
+                          0,    "share of the expected deliveries, calls or messages that arrive in this time" };
     } else {
         char percent[G_ASCII_DTOSTR_BUF_SIZE];
-        metric->declared = (MetricName){ base, "ms", NULL, BETTER_LOWER, 0,
-                                         "this percentile of the latency, or of the time per call or message" };
+        metric->declared =
+            (MetricName){ base,         "ms", NULL,
+                          BETTER_LOWER, 0,    "this percentile of the latency, or of the time per call or message" };
         g_ascii_formatd(percent, sizeof percent, "%.12g", 100 * metric->level);
         declare_text(metric, METRIC_PERCENTILE, g_intern_string(percent));
     }

@@ -132,7 +132,8 @@ static void add_metric(JsonBuilder *json, const MetricChart *chart)
 
     RunCount runs = run_count_of_all(chart->samples, chart->metric);
     const char *interval = chart->has_intervals ? " with its 95\u00a0% confidence interval" : "";
-    g_autofree char *of_runs = g_strdup_printf("%s %s%s.", runs.is_pooled ? "Pooled over" : "Mean of", run_count_text(runs), interval);
+    g_autofree char *of_runs =
+        g_strdup_printf("%s %s%s.", runs.is_pooled ? "Pooled over" : "Mean of", run_count_text(runs), interval);
     json_add(json, "runs: %s, notes: [", runs.most > 1 ? of_runs : "");
     for (guint i = 0; i < footnotes->len; i++) {
         g_autofree char *line = notice_line(footnotes->pdata[i]);

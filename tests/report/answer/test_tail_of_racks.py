@@ -35,4 +35,16 @@ write("calls.ini", """[scenario]; duration = 20 s; [network]; latency = 1 ms; [o
 """.replace("; ", "\n"))
 line = tail(name="calls.ini")
 check(line.startswith("Tail fast") and "chance" not in line, "nor is it among random calls without a failure", line)
+
+# A retry takes at least 150 ms.  The crash could cost both clients a run, which says nothing about their order.
+write("replicas.ini", """[scenario]; replications = 20; duration = 6 s; [network]; latency = uniform(2 ms, 8 ms)
+[overlay]; nodes = 4; [process app]; node = 0; [process replica]; count = 3; node = 1..3
+[rpc store]; server = replica; transport = stream; service-time = exponential(12 ms)
+[rpc-client reads]; processes = app; rpc = store; calls = 150; arrivals = exponential(25 ms); loop = open; deadline = 1 s
+[failure power]; kind = host-crash; target = replica[0]; at = 1 s
+[variant failover]; rpc-client.reads.max-attempts = 3; rpc-client.reads.failover = yes
+rpc-client.reads.attempt-timeout = 150 ms; [variant all]; rpc-client.reads.spread = all; rpc-client.reads.quorum = 1
+""".replace("; ", "\n"))
+line = tail(name="replicas.ini")
+check(line.startswith("Tail all") and "chance" not in line, "nor if both have the same risk", line)
 end()

@@ -43,6 +43,20 @@ def long_mean(metric, variant):
     return Mean(statistics.fmean(values), statistics.stdev(values) / math.sqrt(len(values)))
 
 
+def long_share(variant, limit):
+    """The share of the expected deliveries that arrive within a limit in ms.  Misses by departure do not count."""
+    runs = query("long")("""
+        SELECT (SELECT total(count * max(0, min(1, (? - low) / (high - low)))) FROM histogram
+                WHERE run = run.id AND name = 'latency'),
+               (SELECT total(iif(name = 'delivery_ratio', denominator, -value)) FROM metric
+                WHERE run = run.id AND name IN ('delivery_ratio', 'missed_by_departure'))
+        FROM run WHERE variant = ?""", 1e6 * limit, variant)
+    expected = statistics.fmean(count for _, count in runs)
+    share = statistics.fmean(count for count, _ in runs) / expected
+    residuals = [(in_time - share * count) / expected for in_time, count in runs]
+    return Mean(share, statistics.stdev(residuals) / math.sqrt(len(runs)))
+
+
 def read_goals(scenario, variant="default"):
     for name, body in re.findall(r"^\[expect (\S+)\]\n([^[]*)", scenario, re.M):
         keys = dict(re.findall(r"^(\S+) = (.*)", body, re.M))
@@ -57,9 +71,13 @@ def goal_section(goal):
 
 
 def truth_of_goal(goal):
-    """A goal is right or wrong if the long run says so significantly."""
-    mean = long_mean(goal.metric, goal.variant)
-    lead = (mean.value - goal.limit) * (1 if goal.is_minimum else -1)
+    """A goal is right or wrong if the long run says so significantly.  A limit on a percentile is one on a share."""
+    if level := re.fullmatch(r"latency_p(\d+)_ms|percentile\((.*) %\)", goal.metric):
+        mean = long_share(goal.variant, goal.limit)
+        lead = mean.value - float(level[1] or level[2]) / 100
+    else:
+        mean = long_mean(goal.metric, goal.variant)
+        lead = (mean.value - goal.limit) * (1 if goal.is_minimum else -1)
     if abs(lead) < 1.96 * mean.error:
         return "open"
     return "right" if lead >= 0 else "wrong"

@@ -14,8 +14,8 @@ from pathlib import Path
 import generated
 from answer_lines import MARGIN, judge_orders, read_answer
 from lab import HERE, SLOW, check, end, query, write
-from long_runs import (Goal, check_wrong, finished, goal_section, long_mean, long_run, most_wrong, output, read_goals,
-                       truth_of_goal)
+from long_runs import (Goal, check_wrong, finished, goal_section, long_mean, long_run, long_share, most_wrong, output,
+                       read_goals, truth_of_goal)
 
 LONG, TRIALS, RUNS = (1000, 30, 10) if SLOW else (100, 3, 10)
 GENERATED = 16
@@ -40,6 +40,15 @@ def has_rare_slow_runs(scenario, design):
     return delays_tree or "recover = yes" in design or "plumtree" in design
 
 
+def goals_on_level(kind, variant, limit, margin):
+    """A limit on a percentile is a goal on a share, so its level gets the margins of a share."""
+    share = long_share(variant, limit)
+    clear = share.value - margin - 5 * share.error * (LONG / RUNS) ** 0.5
+    for name, level in (kind, clear), (f"missed-{kind}", share.value + 2 * share.error + 0.0005):
+        if 0.01 < level < 1:
+            yield Goal(f"{name}-{TIME}-{variant}", f"percentile({100 * level:.4f} %)", variant, False, limit)
+
+
 def added_goals(scenario, variant):
     design = scenario.partition(f"[variant {variant}]")[2].split("[")[0]
     has_large_events = "domains" in scenario or "by-site" in design
@@ -58,11 +67,11 @@ def added_goals(scenario, variant):
         too_low = min(mean.value - 2 * mean.error, mean.value / MARGIN)
         yield Goal(f"missed-{TIME}-{variant}", TIME, variant, False, too_low)
 
-        yield Goal(f"clear-{TIME}-{variant}", TIME, variant, False, mean.value * TIME_MARGIN + spread)
+        yield from goals_on_level("clear", variant, mean.value * TIME_MARGIN + spread, margins["delivery_ratio"])
         if has_rare_slow_runs(scenario, design):
             (slowest,), = query("long")(
                 "SELECT max(value) FROM outcome WHERE metric = 'latency_max_ms' AND variant = ?", variant)
-            yield Goal(f"far-{TIME}-{variant}", TIME, variant, False, SLOWEST_MARGIN * slowest)
+            yield from goals_on_level("far", variant, SLOWEST_MARGIN * slowest, margins["delivery_ratio"])
 
 
 def trial(seed, variants):

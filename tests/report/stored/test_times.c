@@ -126,7 +126,9 @@ static void shares_count_the_latencies_up_to_the_limit(void)
         SimTime median;
     } rows[] = {
         { WHOLE ": 3/4" BOTH, 0.5, 20 },
-        { OF_FAILURE ": 3/4" "; histogram latency: 0 20 30 30; histogram latency_during: 20 30 30", 0.25, 30 },
+        { OF_FAILURE ": 3/4"
+                     "; histogram latency: 0 20 30 30; histogram latency_during: 20 30 30",
+          0.25, 30 },
         { OF_FAILURE ": 3/4; histogram latency: 0 20 30", 0.5, 20 },
         { OF_FAILURE ": 4/4; histogram latency: 0 20 30", NAN, 0 },
         { WHOLE ": 4/4" BOTH, 0.5, 20 },

@@ -68,7 +68,7 @@ done
 says rare-crash ' 300\. .* 100\.0 ' "the line comes before the bad run" --seed 7 --strict --set scenario.first-replication=0
 says rare-crash '' "with so many runs" --seed 7 --replications 300 --format none
 lacks replications "it is gone"
-stored rare-crash latency_p99_ms 'runs == 300 && low < 581 && 581 < high' "and the interval holds the true mean"
+stored rare-crash latency_p99_ms 'runs == 300 && low < 360 && 360 < high' "and the interval holds the true value"
 says routers '' "1.6 % of the runs lose an eighth, or 0.2 points on average" --plugin "$cases/routers.py" --format none
 lacks replications "which is too little for a mark"
 stored routers delivery_ratio 'mean == 1' "although these runs include no such loss"

@@ -34,8 +34,8 @@ def correction_for_all_comparisons():
     and 0.020 for m = 4.  Three variants are two comparisons, so the limit is 0.05 / 2."""
     run(write("s.ini", CHAIN + THREE_VARIANTS))
     for slower, wanted in ([12, 13, 14], 0), ([13, 14, 15], 2):
-        store("latency_p99_ms", a=[10] * 3, b=slower, c=slower)
-        equal(text("compare", "out", "--metric", "latency_p99_ms", "--format", "csv").count(",yes,"), wanted,
+        store("latency_mean_ms", a=[10] * 3, b=slower, c=slower)
+        equal(text("compare", "out", "--metric", "latency_mean_ms", "--format", "csv").count(",yes,"), wanted,
               f"10 ms versus {slower}")
 
 

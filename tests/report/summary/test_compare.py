@@ -32,7 +32,11 @@ def stored_runs(rows, variant, point, metric):
 
 
 def stored_values(rows, variants, point, metric):
-    """Costs are pooled.  Other metrics are means over the runs that have a value."""
+    """Costs and percentiles are pooled.  Other metrics are means over the runs that have a value."""
+    if metric == "latency_p99_ms":
+        found = rows("SELECT variant, point, pooled FROM summary WHERE metric = ?", metric)
+        return [value for variant in variants for name, at, value in found if (name, json.loads(at)) == (variant, point)]
+
     both = [stored_runs(rows, variant, point, metric).values() for variant in variants]
     if metric == "bytes_per_byte":
         return [sum(one[1] for one in runs) / sum(one[2] for one in runs) for runs in both]

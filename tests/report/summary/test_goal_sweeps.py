@@ -30,7 +30,7 @@ VARIANTS = {"tree": "overlay.kind = kary-tree\noverlay.arity = 3\nprotocol.kind 
             "mesh": "overlay.kind = random-regular\noverlay.degree = 4\nprotocol.kind = flood\n",
             "ring": "overlay.kind = ring\nprotocol.kind = flood\n"}
 GOALS = {"delivery_ratio": ("delivery ratio", ("ge", "gt"), (0.4, 0.6, 0.8, 0.95)),
-         "latency_p99_ms": ("latency p99", ("le", "lt"), (130, 160, 300)),
+         "latency_mean_ms": ("mean latency", ("le", "lt"), (75, 90, 170)),
          "messages": ("messages", ("le", "lt"), (70, 200))}
 STRETCH = r"(not met|met) ?([^(]*?)( only .*?| with a .*?)? \((.*?)\)"
 Goal = collections.namedtuple("Goal", "metric op limit")
@@ -80,7 +80,7 @@ def allowed(goals, metrics):
                 for goal, proven in misses.items() if proven == any(misses.values())}
 
     names = {goal.metric for goal in goals}
-    in_part = "latency_p99_ms" in names and "delivery_ratio" not in names and metrics["delivery_ratio"]["mean"] < 0.99
+    in_part = "latency_mean_ms" in names and "delivery_ratio" not in names and metrics["delivery_ratio"]["mean"] < 0.9
     return {("part" if in_part else "meet", "", all(proven for _, proven in verdicts.values()))}
 
 
