@@ -158,8 +158,8 @@ def pipeline(has_heartbeats):
         real = disconnects if has_heartbeats else (disconnects, 1 + sum(server.line() == f"{n}\n" for n in range(4)))
 
     heartbeat = "heartbeat = 200 ms/1 s\n" if has_heartbeats else ""
-    found = simulated(f"[zmq o]\nprocess = a\ntype = PUSH\nconnect = b.i\n{heartbeat}"
-                      "[zmq i]\nprocess = b\ntype = PULL\nbind = b.i\n[consumer c]\nprocesses = b\nfrom = i\n"
+    found = simulated(f"[zmq o]\nprocesses = a\ntype = PUSH\nconnect = b.i\n{heartbeat}"
+                      "[zmq i]\nprocesses = b\ntype = PULL\nbind = b.i\n[consumer c]\nprocesses = b\nfrom = i\n"
                       "[producer p]\nprocesses = a\nto = o\ncount = 5\narrivals = 200 ms\n", (0.1, 2.1))
     disconnects = found["zmq_detached[o]"] > 0
     return real, disconnects if has_heartbeats else (disconnects, int(found["consumer_taken"]))
