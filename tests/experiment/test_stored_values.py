@@ -118,7 +118,8 @@ def test_former_names():
     expected = causes("out")[0]["runs"]
 
     former = attack.replace("fraction", "budget").replace("[scenario]", "[scenario]\nanswer = gone_ms")
-    alter("out", version="1.9.0", scenario=former + "[expect e]\nmetric = gone_ms\nop = <\nvalue = 1\n[plot p]\ny = gone_ms\n")
+    requests = "[expect e]\nmetric = gone_ms\nop = <\nvalue = 1\n[plot p]\ny = gone_ms\n"
+    alter("out", version="1.9.0", scenario=former + requests)
     equal(causes("out")[0]["runs"], expected, "a stored scenario can have a former key, and metrics that are gone")
     says(0, "20 %", "the set-up has the value of that key", "why", "out", "-j1")
 

@@ -5,7 +5,7 @@
 
 #include "scenario/defaults/stored.h"
 
-#define META_DERIVED "defaults"     /* plan_supplied_json() */
+#define META_DERIVED "defaults"    /* plan_supplied_json() */
 #define META_FALLBACKS "fallbacks" /* plan_fallbacks_json(); results before 2.0.0 lack it */
 
 /* Never returns NULL. */

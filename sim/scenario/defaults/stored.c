@@ -207,8 +207,8 @@ static void fallbacks_add(JsonObject *all, const Section *section, StoredRow row
             json_object_set_object_member(all, table, json_object_new());
 
         /* What a rule has derived is in plan_supplied_json(). */
-        const char *value = key_default(param) ? stored_fallback(row.values, section, param)
-                                                                : stored_value(row, section, param);
+        const char *value =
+            key_default(param) ? stored_fallback(row.values, section, param) : stored_value(row, section, param);
         json_object_set_string_member(json_object_get_object_member(all, table), param->name,
                                       value ? value : param->fallback);
     }

@@ -6,7 +6,8 @@ import statistics
 
 from lab import banyan, text, write
 
-BASE = "scenario.replications = 10; network.latency = uniform(10 ms, 100 ms); overlay.nodes = 60; workload.w.kind = publish"
+BASE = ("scenario.replications = 10; network.latency = uniform(10 ms, 100 ms); overlay.nodes = 60; "
+        "workload.w.kind = publish")
 PLAIN = "overlay.kind = kary-tree; overlay.arity = 3; protocol.kind = tree"
 TREE = PLAIN + "; protocol.repair = grandparent"
 PULL = "overlay.kind = random-regular; overlay.degree = 6; protocol.kind = mesh-pull"

@@ -131,7 +131,8 @@ path = scenario(FILE, "overlay.kind = random-regular; overlay.degree = 4; overla
 equal(kept(Result(path)), kept(Result(path, "--set=scenario.drain=8000s")), "and for those that join late")
 
 # Nodes that are down at the publication fetch the file long after the others, which have it within 300 s.
-LATECOMERS = f"{CHURN}; failure.f.downtime = 30 min; protocol.recover = yes; scenario.replications = 5"
+LATECOMERS = (f"{CHURN}; failure.f.downtime = 30 min; protocol.recover = yes; protocol.heartbeat = 20 s; "
+              "scenario.replications = 5")
 
 
 def ratios_of_all(path: str, drain: str) -> list:
