@@ -61,8 +61,8 @@ def rules():
           "a failed hedge does not end a call whose first attempt is open")
     equal(measure("rpc_unavailable rpc_retries", HEDGE, refuses, down("process-crash", 1)), (1, 1),
           "by default a call has two attempts")
-    equal(measure("rpc_unavailable rpc_retries", HEDGE, refuses, "rpc-client c: retryable = RESOURCE_EXHAUSTED"), (1, 0),
-          "any other error ends the call")
+    equal(measure("rpc_unavailable rpc_retries", HEDGE, refuses, "rpc-client c: retryable = RESOURCE_EXHAUSTED"),
+          (1, 0), "any other error ends the call")
     equal(measure("rpc_deadline_exceeded rpc_retries", HEDGE, three, silent, down("host-crash", 1),
                   "rpc-client c: deadline = 150 ms"), (1, 1), "the deadline covers all attempts")
     equal(measure(RESULT, HEDGE, silent, "rpc-client c: attempt-timeout = 50 ms"), (1, 1, 50 + 40),

@@ -51,7 +51,8 @@ def roles():
 def measures():
     # Those at 5, 6 and 7 s are skipped.  The one at 8 s ends the wait.
     expect("the skipped publications show in the interruption and the gap", STANDBY + crash(0, 4.5), publications=17,
-           publications_skipped=3, delivery_ratio=1, delivery_gap_max_ms=3010, delivery_gap_open=0, interruption_ms=3000)
+           publications_skipped=3, delivery_ratio=1, delivery_gap_max_ms=3010, delivery_gap_open=0,
+           interruption_ms=3000)
     expect("without a standby, the gap lasts until the last publication is due", FIVE + crash(0, 4.5),
            publications_skipped=15, delivery_gap_max_ms=14000, delivery_gap_open=1, interruption_ms=15000)
     expect("while another source takes turns, skipped publications are no gap",
