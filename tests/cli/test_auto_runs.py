@@ -80,7 +80,8 @@ if shutil.which("gnuplot"):
     shutil.rmtree("results")
     few, many = drawn_map("--replications=1"), drawn_map("--replications=9")
     check(few != many, "the first run is not the typical one of nine")
-    equal([drawn_map("--replications=1"), drawn_map("--replications=9")], [few, many], "a map does not depend on earlier commands")
+    equal([drawn_map("--replications=1"), drawn_map("--replications=9")], [few, many],
+          "a map does not depend on earlier commands")
 
 text("run", "s.ini", "--replications=9", "-j1")
 said = printed("run", scenario(FIVE), "-j1")

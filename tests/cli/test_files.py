@@ -8,7 +8,7 @@ import shutil
 import sys
 from pathlib import Path
 
-from lab import HERE, banyan, check, end, equal, query, text
+from lab import HERE, banyan, check, end, equal, text
 
 sys.path.append(f"{HERE}/../scenario/join")
 from files import COMMON, CRASHES, MESH, TREE, line_of, runs, runs_of, save, times  # noqa: E402

@@ -145,5 +145,6 @@ def columns_of_blocks():
 
 
 each_in_its_directory([each_alone, all_together, upgrades, redefinitions, unchanged_releases,
-                       unknown_schemas, deleted_rows_of_meta, repeated_trials, replaced_rows, columns_of_blocks], with_python=[])
+                       unknown_schemas, deleted_rows_of_meta, repeated_trials, replaced_rows, columns_of_blocks],
+                      with_python=[])
 end()

@@ -31,11 +31,11 @@ SECTIONS = {
     "tree": "[variant tree]\noverlay.kind = kary-tree\noverlay.arity = 2\nprotocol.kind = tree\n",
     "mesh": "[variant mesh]\noverlay.kind = random-regular\noverlay.degree = {degree}\nprotocol.kind = flood\n",
 }
-EDITS = {"replications": [3, 4], "nodes": [10, 12], "degree": [3, 4], "size": ["1 kB", "2 kB"],
+EDITS = {"replications": [2, 3], "nodes": [10, 12], "degree": [3, 4], "size": ["1 kB", "2 kB"],
          "plot": ["", "[plot hops]\nx = time\ny = hops_mean\n"],
          "order": [(*SECTIONS,), (*reversed(SECTIONS),)]}
-OPTIONS = [["--set=overlay.nodes=14"], ["--set=overlay.degree=5"], ["--set=scenario.title=Mine"], ["--seed=7"],
-           ["--replications=2", "--replications=6"]]
+OPTIONS = {"--set=overlay.nodes=14": 0.12, "--set=overlay.degree=5": 0.12, "--set=scenario.title=Mine": 0.12,
+           "--seed=7": 0.12, "--replications=6": 0.3}       # with the share of the commands that have it
 COMMANDS = {"run": [], "compare": [], "plot": ["--metric", "latency_mean_ms"], "report": ["--format", "md"]}
 FILES = "s.ini", "other/s.ini"
 PLACE = "results/s"
@@ -87,7 +87,8 @@ def read_runs(directory, *stamps):
 
 
 def runs_in(directory):
-    return read_runs(directory, *((path.stat().st_mtime_ns, path.stat().st_size) for path in directory.glob("results.db*")))
+    return read_runs(directory,
+                     *((path.stat().st_mtime_ns, path.stat().st_size) for path in directory.glob("results.db*")))
 
 
 class User:
@@ -124,7 +125,7 @@ class User:
 
     def draw_command(self, commands=COMMANDS):
         command, = self.random.choices([*commands], [16, 16, 4, 1][:len(commands)])
-        return command, tuple(self.random.choice(values) for values in OPTIONS if self.random.random() < 0.15)
+        return command, tuple(option for option, share in OPTIONS.items() if self.random.random() < share)
 
     def start(self, command, options, *more):
         words = command, self.name, "-j1", *COMMANDS[command], *options, *more

@@ -78,7 +78,8 @@ def more_replications():
     equal(query(PLACE)("SELECT count(*) FROM run"), [(3 + 3,)], "after an option, the results have only its runs")
 
     text("run", "s.ini")
-    ends(banyan("run", "s.ini", "--replications", 8), 0, "16 of 16 runs reused", "the others return when they are needed")
+    ends(banyan("run", "s.ini", "--replications", 8), 0, "16 of 16 runs reused",
+         "the others return when they are needed")
     check({*times} < {*query(PLACE)("SELECT wall_s FROM run")}, "and are not simulated again")
 
 
@@ -110,7 +111,8 @@ def options():
 
     done = banyan("compare", "s.ini")
     check("40 nodes" in done.stdout, "the file means the file", done)
-    check(f"{PLACE}/earlier/1" in done.stderr and "overlay.nodes=20" in done.stderr, "a note names what has moved", done)
+    check(f"{PLACE}/earlier/1" in done.stderr and "overlay.nodes=20" in done.stderr, "a note names what has moved",
+          done)
     check("20 nodes" in setup(f"{PLACE}/earlier/1"), "with its figures")
 
 
@@ -122,7 +124,8 @@ def reasons():
     ends(banyan("run", "s.ini", "--seed", 2), 0, "earlier/1", "a renamed project keeps its file")
     os.mkdir("other")
     for command in ("compare",), PLOT:
-        ends(banyan(*command, write("other/s.ini", STAR)), 2, "two/s.ini", f"{command[0]} names the file of the results")
+        ends(banyan(*command, write("other/s.ini", STAR)), 2, "two/s.ini",
+             f"{command[0]} names the file of the results")
     os.chdir("..")
 
     text("run", write("s.ini", STAR + "[record]\ntrace = t.txt\n"))
@@ -213,5 +216,7 @@ def joined_files():
     check(f"a.ini:{line}" in done.stderr and f"b.ini:{line + 1}" in done.stderr, "a conflict names each file", done)
 
 
-each_in_its_directory([reordered_variants, reordered_models, deleted_plot, added_plot, more_replications, fewer_replications, options, reasons, line_break, other_spelling, moved_section, switching, without_permission, joined_files], [])
+each_in_its_directory([reordered_variants, reordered_models, deleted_plot, added_plot, more_replications,
+                       fewer_replications, options, reasons, line_break, other_spelling, moved_section, switching,
+                       without_permission, joined_files], [])
 end()

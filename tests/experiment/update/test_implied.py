@@ -57,5 +57,6 @@ for command in "sensitivity", "tune":
     write("s.ini", BASE + "[expect e]\nmetric = delivery_ratio\nop = ge\nvalue = 1 %\n")
     alter(PLACE, "UPDATE meta SET value = '1.2.0' WHERE key = 'version'")
     refuses(command, command, "s.ini", "-o", PLACE)
-    ends(banyan(command, "s.ini", "-o", PLACE, "-j", 1, "--update"), 0, "because version 1.2.0", "but not with --update")
+    ends(banyan(command, "s.ini", "-o", PLACE, "-j", 1, "--update"), 0, "because version 1.2.0",
+         "but not with --update")
 end()

@@ -184,7 +184,8 @@ def replaced_while_printing():
     equal(compare.wait(), 0, "whose command ends normally")
 
 
-each_in_its_directory([options_and_notes, going_back, new_metric, reordered_sections, replications, other_results_in_the_output, recovery, wrong_options, repeated_run,
+each_in_its_directory([options_and_notes, going_back, new_metric, reordered_sections, replications,
+                       other_results_in_the_output, recovery, wrong_options, repeated_run,
                        option_that_undoes_an_edit,
                        replaced_while_printing], [])
 end()
