@@ -30,7 +30,9 @@ def series(name: str) -> list:
 
 def equals_written(what: str, path: str, *words: str) -> None:
     auto = Result(path, *words).runs
-    written = Result(path, *words, f"--set=scenario.drain={lengths()[0][1]}s").runs
+    drains = [row[1] for row in lengths()]
+    with_drain = {drain: Result(path, *words, f"--set=scenario.drain={drain}s").runs for drain in set(drains)}
+    written = [with_drain[drain][run] for run, drain in enumerate(drains)]
     check(auto and of_kept_try(auto) == of_kept_try(written), f"{what}: the metrics are those of the stored drain",
           (auto, written))
     equal(Result(path, *words, "--threads", "2").runs, auto, "also with two threads")
@@ -70,8 +72,7 @@ equals_written("longer", scenario(CHAIN, LATER))
 equals_written("shorter", scenario(TREE, ONE, "overlay.nodes = 20; workload.w.size = 100 MB; protocol.recover = yes",
                                    "network.upload = 20 Mbit/s; failure.f.kind = churn; failure.f.session = 10 min",
                                    "failure.f.downtime = 1 min"))
-equals_written("a limited download", f"{HERE}/laws/download-ignored.ini", "--replications", "1",
-               "--set=protocol.over=datagram")
+equals_written("a limited download", f"{HERE}/laws/download-ignored.ini", "--replications", "1")
 
 # ---- limits ----
 
