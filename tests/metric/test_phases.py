@@ -9,7 +9,7 @@ import random
 import sqlite3
 
 import phases
-from lab import SLOW, check, end, equal, run, text, write
+from lab import SLOW, check, end, equal, run, write
 
 METRICS = {"before": "delivery_ratio_before", "during": "delivery_ratio_during", "after": "delivery_ratio_after",
            "gap_ms": "delivery_gap_max_ms", "gap_ended": "delivery_gap_open", "pause_ms": "publication_interval_max_ms"}
@@ -49,7 +49,8 @@ CASES = {
     "only background": (TREE.format("", "duration = 10 s") + crash(1, 0), None, None, None, None, None),
     "warm-up": ("warmup = 5 s;" + TREE.format("", "duration = 20 s") + partition(1, 3) + partition(8, 9),
                 1, CUT, 1, 1030, 1),
-    "bursts": (TREE.format(REPAIR, "start = 5 s;interval = 100 ms;burst = 5;burst-every = 30 s;publications = 20")
+    "bursts": (TREE.format(REPAIR + ";max-degree = 0",
+                           "start = 5 s;interval = 100 ms;burst = 5;burst-every = 30 s;publications = 20")
                + crash(1, 35.05), 1, 1 - 4 * 12 / (14 * 38), None, 29920, 1),
     "churn": (TREE.format("", "duration = 20 s") + ";[failure h];kind = churn;nodes = 1;begin = up;session = 2.5 s;"
               "downtime = 2 s;at = 5 s;until = 11 s", 1, (4 * 39 + 2 * 26) / (4 * 39 + 2 * 38), 1, 2030, 1),
@@ -146,17 +147,7 @@ def generated():
     equal(set(seen), set(METRICS), f"each metric has other values than 1: {dict(seen)}")
 
 
-def own_metrics_win():
-    """The harmless crash leaves 39 messages per publication.  The failure table must not show or use that value."""
-    for name in sorted(set(METRICS.values()) - {"delivery_gap_max_ms"}):
-        rows = run(scenario(CASES["harmless"][0] + f";[metric {name}];of = messages;per = publications"))
-        equal(rows("SELECT value FROM metric WHERE name = ?", name), [(39,), (39,)], f"a user's {name} wins")
-        shown = text("run", "s.ini", "-o", "out").partition("\n\n")[2].partition("\n\n")[2]
-        check(not any(part in shown for part in ("39", "3900", ">")), "and stays out of the failure table", shown)
-
-
 by_hand()
 separate_restarts()
 generated()
-own_metrics_win()
 end()

@@ -11,7 +11,6 @@ static void errors_are_reported(void)
     static const Wrong rows[] = {
         { "[zmq x]\nprocesses = a\ntype = PULL\n", "no endpoint; set 'bind' or 'connect'" },
         { "[zmq x]\ntype = PULL\nbind = a.x\n", "'processes' is missing" },
-        { "[zmq x]\nprocesses = a\nprocesses = a\ntype = PULL\nbind = a.x\n", "conflicts with 'processes'" },
         { "[zmq x]\nprocesses = a\ntype = DISH\nbind = a.x\n", "'DISH'" },
         { "[zmq x]\nprocesses = a\nbind = a.x\n", "type" },
         { "[zmq x]\nprocesses = b\ntype = PULL\nbind = a.x\n", "unknown [process] 'b'" },

@@ -18,7 +18,8 @@ noted() {
 }
 
 printf '%s\n' '[network]' 'latency = 1 ms' '[overlay]' 'kind = chain' 'nodes = 2' '[protocol]' 'kind = mesh-pull' \
-    'availability = 120' '[workload file]' 'kind = publish' 'publications = 1' 'size = 1 MB' > file.ini
+    'availability = 120' 'over = datagram' 'timeout = 2 s' \
+    '[workload file]' 'kind = publish' 'publications = 1' 'size = 1 MB' > file.ini
 packets=workload.file.packets
 noted 0 availability "120 packets fit" file.ini --set $packets=120
 noted 1 'holds 120 packets.*availability' "121 do not; --strict ignores the note" file.ini --set $packets=121 --strict

@@ -48,10 +48,10 @@ check("floods" not in said, "one of six: 201 / 446 is less than half", said)
 # The test of iroh-gossip's own simulator, in which the library delivers everything.
 CONTACT = ("[overlay]\nkind = hyparview\nnodes = 100\ncontact = 0\nshuffle-period = 60 s\n[protocol]\nkind = flood\n"
            "[workload w]\nkind = publish\nsource = 50\nstart = 2 s\npublications = 5\n")
-said = notes(CONTACT, "--replications=10")
+said = notes(CONTACT, "--replications=10", "--set=scenario.settle=0 s")
 check(metric("delivery_ratio") < 0.99 and "split without any failure" in said and "settle = 60 s" in said,
       "simultaneous joins at one contact split the overlay, and a note says so", said)
-for remedy in ("scenario.settle=60 s", "overlay.search=iroh"):
-    said = notes(CONTACT, "--replications=10", "--set", remedy)
-    check(metric("delivery_ratio") == 1 and "split" not in said, f"not with {remedy}", said)
+for settle, search in ("60 s", "paper"), ("0 s", "iroh"):
+    said = notes(CONTACT, "--replications=10", f"--set=scenario.settle={settle}", f"--set=overlay.search={search}")
+    check(metric("delivery_ratio") == 1 and "split" not in said, f"not with settle = {settle}, search = {search}", said)
 end()

@@ -238,7 +238,7 @@ static void the_number_of_rounds_is_above_its_lower_bound(void)
         { 4, 2, 3 }, { 8, 100, 102 }, { 2, 30, 30 }, { 64, 1, 6 }, { 32, 40, 44 },
     };
     for (size_t i = 0; i < G_N_ELEMENTS(rows); i++) {
-        double rounds = rounds_of(rows[i].nodes, rows[i].pieces, "requests = 1\nover = datagram", 0);
+        double rounds = rounds_of(rows[i].nodes, rows[i].pieces, "requests = 1", 0);
         g_test_message("%u pieces to %u nodes: %.4g rounds, at least %g", rows[i].pieces, rows[i].nodes, rounds,
                        rows[i].least);
         g_assert_cmpfloat(rounds, >=, rows[i].least);

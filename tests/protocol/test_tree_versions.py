@@ -14,7 +14,7 @@ def tree(overlay, keys, rest="", workload="group = g", group="members = all"):
 
 
 def metrics(file):
-    return dict(run(file, "-j", 1)("SELECT name, value FROM metric"))
+    return dict(run(file, "-j", 1, "--set=network.crashed-nodes=reset")("SELECT name, value FROM metric"))
 
 
 def screen(*words):
@@ -36,11 +36,11 @@ def test_broken_connections_count_without_repair():
         equal((found["detections"], found["detected_share"]), (3, 1), f"detections with '{keys}'")
 
 
-def test_released_fields_of_detection_stay():
+def test_no_suspicions_without_repair():
     """Without repair, no node suspects or replaces another."""
     names = "detected_share", "detections", "false_suspicions", "false_victims", "repairs"
     crash = "[failure a]\nkind = crash\nnodes = 1\nat = 4.5 s"
-    for transport, wanted in ("", [None, 0, 0, 0, 0]), ("over = connection", [1, 3, 0, 0, 0]):
+    for transport, wanted in ("", ["missing"] * 5), ("over = connection", [1, 3, 0, 0, "missing"]):
         for keys in "prune = yes", "recover = yes":
             found = metrics(tree(BINARY, f"{transport}\n{keys}", crash))
             equal([found.get(name, "missing") for name in names], wanted, f"the fields with '{keys}' and '{transport}'")

@@ -14,6 +14,7 @@ STREAM = ("[scenario]\nreplications = 1\n[network]\nlatency = uniform(10 ms, 100
           "[failure churn]\nkind = churn\nsession = 5 min\ndowntime = 1 min\nspare = source\n[overlay]\nnodes = 2000\n")
 MESH = "kind = random-regular\ndegree = 8\n[protocol]\n"
 TREE = "kind = kary-tree\narity = 4\n[protocol]\nkind = tree\nrepair = grandparent\n"
+DATAGRAMS = "--set=protocol.over=datagram"
 
 
 def seconds(scenario: str, *words: str) -> float:
@@ -45,11 +46,12 @@ equal(seconds(quick), seconds(quick, "--set=scenario.drain=10 s"), "unless the f
 
 # CPU seconds of tests/bench/commands/run on a busy machine, without link-time optimization.
 for name, measured in ("file-mesh", 3.7), ("file-gossip", 0.6), ("many-pieces", 2.6):
-    estimate = seconds(pathlib.Path(f"{HERE}/../../bench/commands/{name}.ini").read_text(encoding="utf-8"))
+    estimate = seconds(pathlib.Path(f"{HERE}/../../bench/commands/{name}.ini").read_text(encoding="utf-8"), DATAGRAMS)
     check(measured / 4 <= estimate <= 2 * measured, f"{name}: the lists of pieces count", estimate)
 
 FILE = pathlib.Path(f"{HERE}/../../bench/commands/file-tree.ini").read_text(encoding="utf-8")
-check(seconds(FILE) < seconds(FILE, "--set=scenario.drain=8000 s") / 3, "a first try that is given up counts in part")
+check(seconds(FILE, DATAGRAMS) < seconds(FILE, DATAGRAMS, "--set=scenario.drain=8000 s") / 3,
+      "a first try that is given up counts in part")
 
 # CPU seconds of whole commands on a busy machine.  The first two have a second try, which waits for stragglers.
 NETWORK = "[scenario]\nreplications = 1\n[network]\nlatency = uniform(10 ms, 100 ms)\n"

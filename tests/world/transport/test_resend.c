@@ -36,7 +36,8 @@ static void loss_costs_time_and_messages(void)
 {
     const char *workload = "start = 10 s\npublications = 20\n[scenario]\nties = by-number";
     g_autoptr(RunResult) clean = run("latency = 20 ms", "hyparview\nnodes = 100", "flood", workload);
-    g_autoptr(RunResult) lossy = run("latency = 20 ms\nloss = 30 %", "hyparview\nnodes = 100", "flood", workload);
+    g_autoptr(RunResult) lossy = run("latency = 20 ms\nloss = 30 %\nconnection-timeout = 30 s",
+                                     "hyparview\nnodes = 100", "flood", workload);
     g_assert_cmpfloat(metric_value(lossy, "delivery_ratio"), ==, 1);
     g_assert_cmpfloat(metric_value(lossy, "latency_mean_ms"), >, 1.2 * metric_value(clean, "latency_mean_ms"));
     g_assert_cmpfloat_with_epsilon(metric_value(lossy, "dropped_loss") / metric_value(lossy, "messages"), 0.3, 0.02);
@@ -47,7 +48,7 @@ static void loss_costs_time_and_messages(void)
  * late.  The margin is three standard deviations of 500 messages. */
 static void each_segment_can_be_lost(void)
 {
-    g_autoptr(RunResult) result = run("latency = 20 ms\nloss = 1 %", "hyparview\nnodes = 2", "flood",
+    g_autoptr(RunResult) result = run("latency = 20 ms\nloss = 1 %", "hyparview\nnodes = 2", "flood\nover = datagram",
                                       "start = 5 s\npublications = 500\nsize = 144800 B");
     double late = 0;
     g_assert_cmpuint(result->deliveries->len, ==, 500);
@@ -64,9 +65,9 @@ static void only_a_long_partition_breaks(void)
         const char *network, *until;
         bool breaks;
     } rows[] = {
-        { "latency = 5 ms", "20100 ms", false },
-        { "latency = 5 ms", "49 s", false },
-        { "latency = 5 ms", "60 s", true },
+        { "latency = 5 ms\nconnection-timeout = 30 s", "20100 ms", false },
+        { "latency = 5 ms\nconnection-timeout = 30 s", "49 s", false },
+        { "latency = 5 ms\nconnection-timeout = 30 s", "60 s", true },
         { "latency = 5 ms\nconnection-timeout = 2 s", "25 s", true },
     };
     for (size_t i = 0; i < G_N_ELEMENTS(rows); i++) {
