@@ -45,7 +45,8 @@ def reordered_models():
     """They start in the order of the file, which the hash of the results does not cover."""
     processes = "[process a]\nnode = 0\n", "[process b]\nnode = 1\n"
     calls = "[rpc r]\nserver = a\n[rpc-client c]\nprocesses = b\nrpc = r\ncalls = 2\narrivals = 1 s\n"
-    base = "[scenario]\nduration = 5 s\n[network]\nlatency = 10 ms\n[overlay]\nkind = chain\nnodes = 2\n"
+    base = "[scenario]\nreplications = 10\nduration = 5 s\n[network]\nlatency = 10 ms\n" \
+           "[overlay]\nkind = chain\nnodes = 2\n"
     first, second = base + processes[0] + calls + processes[1], base + calls + processes[0] + processes[1]
     for options in (), ("--seed", 2):
         text("run", write("s.ini", first), "--fresh", *options)
@@ -206,7 +207,7 @@ def joined_files():
     own = "precision = 5 %\nreplications-max = 3\n"
     for name in "a.ini", "b.ini":
         write(name, STAR.replace("[network]", own + "[network]"))
-    notes = banyan("check", "a.ini", "b.ini", write("c.ini", STAR.replace("replications = 2\n", ""))).stderr
+    notes = banyan("check", "a.ini", "b.ini", write("c.ini", STAR.replace("ions = 2", "ions = 10"))).stderr
     equal(re.findall(r"([ab]).ini:\d+: replications-max: .* because of (\S+);", notes),
           [("a", "c.ini"), ("b", "c.ini")], "a raised maximum is due to the file with the most replications")
 
