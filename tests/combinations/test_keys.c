@@ -34,7 +34,7 @@ static const char elsewhere[] =
     "scenario/title scenario/replications scenario/first-replication scenario/precision scenario/precision-metric "
     "scenario/replications-max scenario/run-on scenario/transport scenario/agents scenario/strict-rfc "
     "scenario/drain broker/port mq-queue/usage zmq/linger socket-server/type socket-client/type "
-    "socket-client/time-wait socket-server/linger "
+    "socket-client/time-wait socket-server/linger workload/publish/standby workload/publish/takeover-after "
     "network/routing network/heal network/convergence record/sequence failure/partition/speed failure/churn/format "
     "failure/churn/origin failure/churn/window failure/churn/speed failure/churn/mapping failure/churn/unit";
 
