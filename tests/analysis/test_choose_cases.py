@@ -23,7 +23,7 @@ def choose(path, *words):
 
 
 def means(path, metric, *words):
-    return dict(run(path, *words)("SELECT variant, avg(value) FROM outcome WHERE metric = ? GROUP BY 1", metric))
+    return dict(run(path, *words)("SELECT variant, avg(mean) FROM summary WHERE metric = ? GROUP BY 1", metric))
 
 
 def rare_crash():

@@ -110,6 +110,9 @@ class Results:
         """In the unit that the label of an axis names."""
         how = "1.0 * sum(numerator) / sum(denominator)" if metric in POOLED else "avg(value)"
         (value,), = self.rows(f"SELECT {how} FROM metric WHERE run IN ({RUNS}) AND name = ?4", *cell, metric)
+        if value is not None and re.search(r"_p\d+_ms", metric):
+            (value,), = self.rows(f"SELECT value FROM percentile WHERE metric = ?4 AND (variant, point) IN "
+                                  f"(SELECT variant, point FROM run WHERE id IN ({RUNS}))", *cell, metric)
         if value is None:
             return None
         return self.factor(label) * (1 - value if re.search("missed|100 minus", label) else value)

@@ -30,7 +30,8 @@ FILES = {
 }
 # A file name can show another metric if a failure begins in mid-stream.  The title of its axis says so.
 TITLES = {"during failure": "delivery_ratio_failure"}
-POOLED = {"all_messages_per_delivery", "messages_per_delivery", "bytes_per_byte"}
+PERCENTILES = {"latency_p50_ms", "latency_p99_ms", "latency_failure_p99_ms"}
+POOLED = {"all_messages_per_delivery", "messages_per_delivery", "bytes_per_byte", *PERCENTILES}
 UNITS = {"%": 100, "ms": 1, "s": 1e-3, "thousand": 1e-3, None: 1}
 NAMES = re.compile("p50|p99|back at 99 %")      # the digits in the names of metrics
 seen = collections.Counter()
@@ -113,8 +114,8 @@ class Figure:
 
     def pooled(self, variant, point, metric):
         return self.db.execute(
-            "SELECT 1.0 * sum(numerator) / sum(denominator) FROM run JOIN metric ON run = id "
-            "WHERE variant = ? AND point = ? AND name = ?", (variant, point, metric)).fetchone()[0]
+            "SELECT pooled FROM summary WHERE variant = ? AND point = ? AND metric = ?",
+            (variant, point, metric)).fetchone()[0]
 
     def recorded(self, variant):
         return self.db.execute("SELECT min(id) FROM run WHERE variant = ? AND point = ? AND id IN "
@@ -248,6 +249,9 @@ class Figure:
                 continue
             is_pooled = metric in POOLED and not difference
             mean = factor * self.pooled(row[0], point, metric) if is_pooled else statistics.fmean(values)
+            if difference and metric in PERCENTILES:
+                base, other = (self.pooled(variant, point, metric) for variant in self.variants)
+                mean = factor * (other - base)
             assert math.isclose(float(row[2]), mean, abs_tol=1e-6), f"{row} is drawn, but the mean is {mean}"
             seen["mean"] += 1
             shares.append(100 - mean if missed else mean)
@@ -340,7 +344,7 @@ class Figure:
         self.explain_any(numbers, "bar")
 
     def check_boxes(self):
-        self.explain_any([self.unit() * statistics.fmean(self.runs(variant, self.point, metric))
+        self.explain_any([self.unit() * self.pooled(variant, self.point, metric)
                           for variant in self.variants for metric in ("latency_p50_ms", "latency_p99_ms")], "box")
 
     def check_failure(self):

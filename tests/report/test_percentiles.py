@@ -33,7 +33,8 @@ def metrics(*names, source="s.ini"):
 
 
 def check_times(study, times, part="", stored=(("latency_p50_ms", 50), ("latency_p90_ms", 90), ("latency_p99_ms", 99))):
-    wanted = {f"{name}{part}": percent for name, percent in (*stored, ("percentile(75 %)", 75), ("percentile(99.9 %)", 99.9))}
+    computed = ("percentile(75 %)", 75), ("percentile(99.9 %)", 99.9)
+    wanted = {f"{name}{part}": percent for name, percent in (*stored, *computed)}
     found = metrics(*wanted)
     for name, percent in wanted.items():
         near(found[name]["mean"], percentile(times, percent), f"{study}: {name}", relative=0.01)
@@ -76,8 +77,9 @@ for study, limit in ("a tree that loses", "200 ms"), ("narrow latencies", "208 m
 
 # ---- calls; only one replication records its events
 
-CALLS = ("[network]\nlatency = uniform(2 ms, 40 ms)\n[overlay]\nnodes = 3\n[process a]\nnode = 0\n[process b]\nnode = 1\n"
-         "[process server]\nnode = 2\n[rpc store]\nserver = server\nservice-time = exponential(10 ms)\n")
+CALLS = ("[network]\nlatency = uniform(2 ms, 40 ms)\n[overlay]\nnodes = 3\n[process a]\nnode = 0\n"
+         "[process b]\nnode = 1\n[process server]\nnode = 2\n"
+         "[rpc store]\nserver = server\nservice-time = exponential(10 ms)\n")
 CLIENT = "[rpc-client {0}s]\nprocesses = {0}\nrpc = store\nloop = open\ncalls = 150\narrivals = exponential({1} ms)\n"
 CALL_TIMES = """SELECT sent.object, 1000 * (ended.time_s - sent.time_s) FROM step AS sent JOIN step AS ended
                 USING (run, object, message) WHERE sent.event = 'rpc.send' AND ended.event = 'rpc.status'"""
@@ -101,7 +103,7 @@ for study, clients in ("one client", {"a": 20}), ("two clients", {"a": 20, "b": 
 rows = run(scenario(STUDIES["unequal runs"][0] + "[variant a]\n[variant b]\noverlay.arity = 4\n"), "-j", 1)
 value = metrics("latency_p99_ms")["latency_p99_ms"]["mean"]
 own = "metric = 'latency_p99_ms' AND variant = 'a'"
-check(abs(rows(f"SELECT avg(value) FROM outcome WHERE {own}")[0][0] - value) > 2, "the mean of the runs is another value")
+check(abs(rows(f"SELECT avg(value) FROM outcome WHERE {own}")[0][0] - value) > 2, "the runs' mean is another value")
 equal(rows(f"SELECT mean, pooled FROM summary WHERE {own}"), [(value, value)], "SQL")
 with open("out/summary.csv", newline="", encoding="utf-8") as file:
     row = next(row for row in csv.DictReader(file) if row["metric"] == "latency_p99_ms")
@@ -121,7 +123,7 @@ equal(rows(f"SELECT n, pooled IS NOT NULL FROM summary WHERE {own}")[0][1], 1, "
 
 # ---- exact scenarios: two receivers after one hop, and four after two
 
-SEVEN = "[network]\nlatency = 33.3337 ms\n[overlay]\nkind = kary-tree\narity = 2\nnodes = 7\n[protocol]\nkind = tree\n" + NEWS
+SEVEN = "[network]\nlatency = 33.3337 ms\n" + TREE.replace("arity = 3", "arity = 2").replace("121", "7") + NEWS
 GOAL = "[expect fast]\nmetric = {}\nop = {}\nvalue = {}\n"
 for runs in 1, 3:
     run(scenario(SEVEN, runs=runs), "-j", 1)
@@ -135,7 +137,8 @@ for op, limit, status in ("le", "66.6674 ms", 0), ("lt", "66.6674 ms", 3), ("le"
 # ---- a goal counts misses
 
 for name, status in ("latency_p99_ms", 3), ("percentile(99.9 %)", 3), ("latency_p50_ms", 0):
-    done = banyan("run", scenario(STUDIES["a tree that loses"][0] + GOAL.format(name, "le", "500 ms")), "-o", "goal", "--fresh")
+    scenario(STUDIES["a tree that loses"][0] + GOAL.format(name, "le", "500 ms"))
+    done = banyan("run", "s.ini", "-o", "goal", "--fresh")
     with open("goal/summary.json", encoding="utf-8") as file:
         verdict = json.load(file)["expectations"][0]
     equal((done.returncode, verdict["observed"] < 500), (status, True), f"a tree that loses: the goal on {name}")
@@ -184,6 +187,7 @@ if SLOW:
         run(write("s.ini", f"[scenario]\nreplications = {runs}\nseed = {seed}\n{RARE}"))
         experiments.append(metrics(*names))
     for name in names:
-        held = sum(one[name]["ci95"][0] <= experiments[0][name]["mean"] <= one[name]["ci95"][1] for one in experiments[1:])
+        intervals = [one[name]["ci95"] for one in experiments[1:]]
+        held = sum(low <= experiments[0][name]["mean"] <= high for low, high in intervals)
         check(held >= 88, f"{name}: the interval holds the long run's value in {held} of 100 experiments")
 end()

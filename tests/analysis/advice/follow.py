@@ -159,7 +159,11 @@ def numbers_of(after, variant, point, during):
         return after.sql(f"SELECT {how} FROM metric JOIN run ON run = id WHERE (variant, point, name) = (?, ?, ?)",
                          variant, point, metric)[0]
 
-    latencies = [value("latency_p99_ms")] + [value("latency_failure_p99_ms")] * during
+    def percentile(metric):
+        return after.sql("SELECT max(value) FROM percentile WHERE (variant, point, metric) = (?, ?, ?)",
+                         variant, point, metric)[0]
+
+    latencies = [percentile("latency_p99_ms")] + [percentile("latency_failure_p99_ms")] * during
     missed = value("delivery_ratio_failure" if during else "delivery_ratio", "100 - 100 * avg(value)")
     return (missed, latencies + [time / 1000 for time in latencies if time],
             value("bytes_per_byte", "total(numerator) / total(denominator)"))

@@ -40,8 +40,8 @@ check(line.startswith("Tail fast") and "chance" not in line, "nor is it among ra
 write("replicas.ini", """[scenario]; replications = 20; duration = 6 s; [network]; latency = uniform(2 ms, 8 ms)
 [overlay]; nodes = 4; [process app]; node = 0; [process replica]; count = 3; node = 1..3
 [rpc store]; server = replica; transport = stream; service-time = exponential(12 ms)
-[rpc-client reads]; processes = app; rpc = store; calls = 150; arrivals = exponential(25 ms); loop = open; deadline = 1 s
-[failure power]; kind = host-crash; target = replica[0]; at = 1 s
+[rpc-client reads]; processes = app; rpc = store; calls = 150; arrivals = exponential(25 ms); loop = open
+deadline = 1 s; [failure power]; kind = host-crash; target = replica[0]; at = 1 s
 [variant failover]; rpc-client.reads.max-attempts = 3; rpc-client.reads.failover = yes
 rpc-client.reads.attempt-timeout = 150 ms; [variant all]; rpc-client.reads.spread = all; rpc-client.reads.quorum = 1
 """.replace("; ", "\n"))

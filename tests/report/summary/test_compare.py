@@ -35,7 +35,8 @@ def stored_values(rows, variants, point, metric):
     """Costs and percentiles are pooled.  Other metrics are means over the runs that have a value."""
     if metric == "latency_p99_ms":
         found = rows("SELECT variant, point, pooled FROM summary WHERE metric = ?", metric)
-        return [value for variant in variants for name, at, value in found if (name, json.loads(at)) == (variant, point)]
+        values = {name: value for name, at, value in found if json.loads(at) == point}
+        return [values[variant] for variant in variants]
 
     both = [stored_runs(rows, variant, point, metric).values() for variant in variants]
     if metric == "bytes_per_byte":
