@@ -9,7 +9,7 @@
 #include "experiment/trial_store.h"
 #include "experiment/workers/wire.h"
 #include "registry/quiet.h"
-#include "scenario/own/time_metrics.h"
+#include "world/histograms.h"
 #include "world/observe/run_progress.h"
 
 enum { COMMIT_US = 500000 };
@@ -103,23 +103,6 @@ void trials_wipe(Trials *trials)
 
 /* ---- one trial ---- */
 
-static void keep_times(GArray *histograms)
-{
-    guint kept = 0;
-    bool has_times = false;
-    const char *name = NULL;
-    for (guint i = 0; i < histograms->len; i++) {
-        HistogramRow row = g_array_index(histograms, HistogramRow, i);
-        if (row.name != name)
-            has_times = histogram_has_times(row.name);
-        name = row.name;
-
-        if (has_times)
-            g_array_index(histograms, HistogramRow, kept++) = row;
-    }
-    g_array_set_size(histograms, kept);
-}
-
 /* Empties the tables that are not cached, so that a new result has the same content as a cached one. */
 static void keep_remembered_rows(RunResult *result)
 {
@@ -127,7 +110,7 @@ static void keep_remembered_rows(RunResult *result)
         GArray *rows = result_array(result, table);
         bool decides_marks = rows == result->remarks || rows == result->facts;
         if (rows == result->histograms)
-            keep_times(rows);
+            histograms_keep_times(rows);
         else if (rows != result->metrics && rows != result->node_results && !decides_marks)
             g_array_set_size(rows, 0);
     }

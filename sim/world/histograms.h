@@ -5,13 +5,7 @@
 #include "world/result.h"
 
 /* Stores the values as `name`, or as "name[part]" if `part` is not NULL. */
-static inline void histogram_store(RunResult *result, const char *name, const char *part, const Histogram *values)
-{
-    if (!values->count)
-        return;
+void histogram_store(RunResult *result, const char *name, const char *part, const Histogram *values);
 
-    g_autofree char *full = part ? g_strconcat(name, "[", part, "]", NULL) : NULL;
-    HistogramRow row = { .name = result_text(result, full ? full : name) };
-    for (uint32_t position = 0; histogram_next(values, &position, &row.low, &row.high, &row.count);)
-        g_array_append_val(result->histograms, row);
-}
+/* Removes the rows (HistogramRow) that no percentile needs. */
+void histograms_keep_times(GArray *histograms);

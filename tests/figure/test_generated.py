@@ -150,6 +150,9 @@ class Results:
                    for variant, runs in zip(VARIANTS, (base, other))):  # some runs have no value
                 base, other = ({r: runs[r] for r in base.keys() & other.keys()} for runs in (base, other))
             mean = factor * (statistics.fmean(other.values()) - statistics.fmean(base.values()))
+            if re.search(r"_p\d+_ms", metric):
+                first, second = (self.value((variant, *point), metric, " ".join(texts(figure))) for variant in VARIANTS)
+                mean = second - first
             both = "".join(marks[(variant, *point)] for variant in VARIANTS)
             same(row["value"], None if ">" in both else mean, "difference", point)
             assert "*" in row["in words"] or ">" in both or "*" not in both, f"{row} lacks the star of {both}"

@@ -7,6 +7,8 @@
 
 #include "core/error.h"
 #include "analysis/choose/goals.h"
+#include "report/judge/time_goal.h"
+#include "scenario/own/time_metrics.h"
 
 enum {
     SAMPLED_NODES = 64, /* the median round trip is that between so many nodes */
@@ -27,6 +29,11 @@ const LatencyMetric *scale_latency_of(const Expect *goal)
     return NULL;
 }
 
+bool scale_limits_time(const Expect *goal)
+{
+    return scale_latency_of(goal) || (time_metric_find(goal->metric) && goal_limits_percentile(goal));
+}
+
 static double time_allowed(const Question *question, const Preview *preview)
 {
     const GArray *publications = preview_publications(preview);
@@ -35,7 +42,7 @@ static double time_allowed(const Question *question, const Preview *preview)
     double allowed = (double)(deadline >= 0 ? deadline : drain) / SIM_S;
     for (guint i = 0; i < question->base->expects->len; i++) {
         const Expect *goal = question->base->expects->pdata[i];
-        if (scale_latency_of(goal))
+        if (scale_limits_time(goal))
             allowed = fmin(allowed, goal_most(goal) / 1e3);
     }
     return fmax(allowed, 1e-6);

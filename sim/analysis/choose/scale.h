@@ -44,3 +44,6 @@ extern const LatencyMetric scale_latencies[SCALE_LATENCIES];
 
 /* Returns the element of that list for which the goal sets an upper bound; NULL for other goals. */
 const LatencyMetric *scale_latency_of(const Expect *goal);
+
+/* True for such a goal, and for an upper limit on percentile(). */
+bool scale_limits_time(const Expect *goal);

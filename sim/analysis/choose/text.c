@@ -129,7 +129,7 @@ static GPtrArray *columns_of(const Choice *choice)
     column_add(columns, choice, choice->question->reach->metric);
     for (guint i = 0; i < goals->len; i++) {
         column_add(columns, choice, ((const Expect *)goals->pdata[i])->metric);
-        timed |= scale_latency_of(goals->pdata[i]) != NULL;
+        timed |= scale_limits_time(goals->pdata[i]);
     }
     if (!timed)
         column_add(columns, choice, CHOICE_LATENCY);

@@ -6,6 +6,7 @@
 #include <inttypes.h>
 
 #include "scenario/defaults/defaults.h"
+#include "world/histograms.h"
 
 enum { SMALL_BYTES = 1 << 16, LARGE_BYTES_MAX = 128 << 20 }; /* of one trial's findings; of all larger ones */
 
@@ -53,7 +54,9 @@ RunResult *why_result_trim(RunResult *result)
     for (const ResultTable *table = result_tables; result && table->name; table++) {
         GArray *rows = result_array(result, table);
         bool decides_marks = rows == result->remarks || rows == result->facts;
-        if (rows != result->metrics && rows != result->run_lengths && !decides_marks)
+        if (rows == result->histograms)
+            histograms_keep_times(rows);
+        else if (rows != result->metrics && rows != result->run_lengths && !decides_marks)
             g_array_set_size(rows, 0);
     }
     return result;
