@@ -51,7 +51,8 @@ with open("page/report.html", encoding="utf-8") as page:
 
 # All nodes get the publication after 100 ms, and its duplicates 100 ms later.  A copy that comes after another 100 ms
 # is new to them again, and the flood never ends.  This happens if one node gets it late, or if they forget sooner.
-STORM = ("[scenario]\nduration = 1 h\n[network]\nlatency = 100 ms\n[overlay]\nkind = complete\nnodes = 30\n"
+STORM = ("[scenario]\nreplications = 10\nduration = 1 h\n[network]\nlatency = 100 ms\n"
+         "[overlay]\nkind = complete\nnodes = 30\n"
          "[protocol]\nkind = flood\nforget-after = 150 ms\n[workload w]\nkind = publish\npublications = 1\n")
 storm = write("storm.ini", STORM)
 

@@ -24,7 +24,7 @@ def tune_goals():
                              (("ge", "40 %", "use = pooled"), 2, "a pooled ratio")):
         equal(tune(CHAIN + HOPS + goal("delivery_ratio", *form))["best"]["point"], {"protocol.hop-limit": hops}, what)
 
-    answer = tune(CHAIN + HOPS + goal("delivery_ratio", "within", "100 % .. 100 %"))
+    answer = tune("[scenario]\nties = by-number\n" + CHAIN + HOPS + goal("delivery_ratio", "within", "100 % .. 100 %"))
     check(abs((1 - answer.get("miss_bound", 0)) ** 30 - 0.05) < 1e-9, "a range of only 100 % needs 30 runs", answer)
 
     # A ring reaches 50 % with one hop and 100 % with two: 25, 50, 25 and 0 points more than the chain.

@@ -12,6 +12,8 @@ LEAF = "[failure leaf]\nkind = crash\nnodes = 30\nat = 3 s\n"
 
 
 def scenario(more="", network="", protocol="tree", overlay=TREE, workload=STREAM):
+    more += "" if "[scenario]" in more else "[scenario]\n"
+    more = more.replace("[scenario]\n", "[scenario]\nreplications = 10\n")
     return write("s.ini", f"[network]\nlatency = 20 ms\n{network}\n[overlay]\nkind = {overlay}\n[protocol]\n"
                  f"kind = {protocol}\n[workload stream]\nkind = publish\n{workload}\n{more}")
 

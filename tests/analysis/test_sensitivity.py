@@ -53,8 +53,8 @@ check("over-idle: keep → restart" in read("idle/sensitivity.svg"), "the figure
 text("plot", "idle")
 check("over-idle: keep → restart" in read("idle/plots/sensitivity.svg"), "`plot` draws it again")
 
-pieces = write("pieces.ini", NETWORK + "[overlay]\nkind = chain\nnodes = 2\n[protocol]\nkind = mesh-pull\n" + NEWS +
-               "size = 1 MB\n[sweep]\nworkload.news.packets = 120, 121\n")
+pieces = write("pieces.ini", NETWORK + "[overlay]\nkind = chain\nnodes = 2\n[protocol]\nkind = mesh-pull\n"
+               "availability = 120\n" + NEWS + "size = 1 MB\n[sweep]\nworkload.news.packets = 120, 121\n")
 found = ask("sensitivity", pieces)
 equal(members(found["keys"][0], "key", "before", "after"), ("protocol.availability", 0, 1), "a file of 121 pieces")
 equal(found["point"], {"workload.news.packets": 121}, "at the sweep point of the answer")

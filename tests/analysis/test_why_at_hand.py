@@ -45,11 +45,13 @@ LOSSY = ("[overlay] kind = star; nodes = 30; [protocol] kind = tree; recover = y
          "[workload w] publications = 3; interval = 1 s; [scenario] replications = 3; drain = 20 s")
 equal(confirm("heartbeats reveal a loss at the end", LOSSY, ["protocol.repair=grandparent"], "delivery_ratio"),
       0, "they recover everything")
-variant, = ask("why", scenario(LOSSY.replace("recover = yes", "recover = yes; recover-last = no")), "-j", 1)["mechanisms"]
+variant, = ask("why", scenario(LOSSY + "; [protocol] recover-last = no"), "-j", 1)["mechanisms"]
 equal([remedy["sets"] for remedy in variant["combined_remedies"]],
       [["protocol.repair=grandparent", "protocol.recover-last=yes"]], "without recover-last, that needs a second line")
 
 SHORT = ("[overlay] kind = pastry; nodes = 30; [protocol] kind = splitstream; stripes = 2; "
+         "heartbeat = 10 s; timeout = 30 s; [network] crashed-nodes = reset; connection-timeout = 30 s; "
+         "[scenario] settle = 0 s; drain = 10 s; "
          "[workload w] publications = 50; interval = 200 ms; [failure f] kind = crash; fraction = 30 %; at = 2 s")
 says(0, "the stream ended before the timeout of 30 s", "a note names the timeout", "run", scenario(SHORT), "-j", 1)
 confirm("a timeout below the old heartbeat", SHORT, ["protocol.timeout=2 s", "protocol.heartbeat=500 ms"],

@@ -26,7 +26,8 @@ def alternating_culprits():
 def cut_that_the_tree_has_noticed():
     """Node 1 and its two children lose the ten publications from 5 s on, because node 1 asks only the root."""
     for links in "0-1", "nodes(top)-nodes(left)":
-        file = write("s.ini", f"{NETWORK}[overlay]\nkind = kary-tree\narity = 2\nnodes = 5\n[protocol]\nkind = tree\n"
+        file = write("s.ini", "[scenario]\nreplications = 10\n"
+                     f"{NETWORK}[overlay]\nkind = kary-tree\narity = 2\nnodes = 5\n[protocol]\nkind = tree\n"
                      "repair = root\nheartbeat = 100 ms\nretry = 100 ms\n[nodes top]\nmembers = 0..0\n"
                      "[nodes left]\nmembers = 1..1\n[workload w]\nkind = publish\ninterval = 1 s\npublications = 15\n"
                      f"[failure f]\nkind = link-cut\nlinks = {links}\nat = 4.5 s\n")
@@ -60,7 +61,8 @@ def partition_at_the_end():
     """The run ends at 4 s.  Without its crash, node 1 would pass on the three copies after 5 s."""
     for verb, period, missed in ("ends", "at = 0 s\nuntil = 4.5 s", 3), ("begins", "at = 4.5 s", 0):
         file = chain(3, "flood", 3, "size = 250 kB\n[failure c]\nkind = crash\nnodes = 1\nat = 0 s\n"
-                     f"[failure p]\nkind = partition\nnodes = 2\n{period}\n[scenario]\nreplications = 10\ndrain = 1 s\ndeadline = 1 min\n")
+                     f"[failure p]\nkind = partition\nnodes = 2\n{period}\n"
+                     "[scenario]\nreplications = 10\ndrain = 1 s\ndeadline = 1 min\n")
         found = ask("why", file, "--set", "network.upload=1 Mbit/s")["disturbances"]
         equal([one["without"] for one in found if one["name"] == "failure.c"], [missed],
               f"no partition {verb} after the end of a trial")

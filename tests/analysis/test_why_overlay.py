@@ -14,6 +14,8 @@ cost-window = run
 replications = 4
 [network]
 latency = uniform(10 ms, 100 ms)
+crashed-nodes = reset
+connection-timeout = 30 s
 [overlay]
 kind = hyparview
 nodes = 300

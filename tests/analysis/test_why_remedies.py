@@ -57,7 +57,7 @@ check("failure (2 s to 17 s)" in " ".join(screen.split()), "the title has the pe
 says(0, "during the failure Mean", "but not if it differs between the runs", "why", TREE, "-j1",
      "--set=failure.c.at=uniform(1 s, 3 s)")
 
-# Each copy fills the uplink for 1 s.  With a written timeout, nodes give up busy neighbors.
+# Each copy fills the uplink for 1 s.  With `suspect-busy`, nodes give up busy neighbors.
 BUSY = write("busy.ini", """[scenario]
 replications = 1
 seed = 2075
@@ -74,6 +74,9 @@ nodes = 20
 kind = tree
 repair = grandparent
 recover = yes
+over = datagram
+heartbeat = 4 s
+suspect-busy = yes
 [workload w]
 kind = publish
 source = random

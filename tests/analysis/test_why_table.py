@@ -19,7 +19,8 @@ def case(name: str) -> str:
 
 
 def scenario(overlay: str, protocol: str, more: str = "", network: str = "", settings: str = "") -> str:
-    return write("s.ini", f"[scenario]\nties = by-number\ncost-window = run\nsettle = 5 s\n{settings}\n[network]\n"
+    return write("s.ini", "[scenario]\nreplications = 10\nties = by-number\ncost-window = run\nsettle = 5 s\n"
+                 f"{settings}\n[network]\n"
                  f"latency = uniform(10 ms, 100 ms)\n{network}\n[overlay]\nnodes = 40\nkind = {overlay}\n"
                  f"[protocol]\nkind = {protocol}\n[workload w]\nkind = publish\npublications = 30\n"
                  f"interval = 500 ms\nsize = 1 kB\n{more}")
@@ -95,7 +96,8 @@ def chosen_variant() -> None:
 def large_runs() -> None:
     """A flood of one publication over 1,001 complete nodes has 1,000,000 messages."""
     file = write("large.ini", f"{NETWORK}[overlay]\nkind = complete\nnodes = 1001\n[protocol]\nkind = flood\n"
-                 "[workload w]\nkind = publish\npublications = 5\n[failure c]\nkind = partition\nnodes = 1\n")
+                 "[workload w]\nkind = publish\npublications = 5\n[failure c]\nkind = partition\nnodes = 1\n"
+                 "[scenario]\nreplications = 10\n")
     says(0, "only the first of 10 runs", "runs with many events are not repeated ten times", "why", file)
 
 

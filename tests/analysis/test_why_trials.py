@@ -126,7 +126,7 @@ for key, network, protocol in (("network.queue", "queue = 5 kB", "flood"),
     got, real = ask("why", file), misses(file)
     equal((got["causes"], table(got)), ({"queue_full": real}, {key: (real, 0, real)}), key)
 for network in "", "upload = 50 kbit/s":
-    file = scenario(f"latency = 1 ms\n{network}", "chain\nnodes = 2", "mesh-pull",
+    file = scenario(f"latency = 1 ms\n{network}", "chain\nnodes = 2", "mesh-pull\navailability = 120",
                     "publications = 1\nsize = 12 kB\npackets = 121")
     file = write("s.ini", open(file, encoding="utf-8").read().replace("[network]", "drain = 60 s\n[network]"))
     got = ask("why", file)

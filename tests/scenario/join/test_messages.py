@@ -132,11 +132,16 @@ save("a.ini", COMMON, TREE, scenario="")
 for lines in "seed = 2\n", "first-replication = 10\n", "precision = 5 %\n":
     save("b.ini", COMMON, MESH, scenario=lines)
     names(0, f"{lines.split()[0]} changes the other file", ["check", "a.ini", "b.ini"], f"a.ini:1: {lines.split()[0]}")
-save("b.ini", COMMON, MESH, scenario="seed = 1\nreplications = 10\n")
+save("b.ini", COMMON, MESH, scenario="seed = 1\nreplications = auto\n")
 equal(banyan("check", "a.ini", "b.ini").stderr, "", "a written default does not")
+save("b.ini", COMMON, MESH)
+names(0, "the default wins over a small number of replications", ["check", "a.ini", "b.ini"],
+      at("b", "replications") + ": replications: is auto instead of 2")
+
+save("a.ini", COMMON, TREE, scenario="replications = 10\n")
 for lines in "", "precision = 5 %\nreplications-max = 4\n":
     save("b.ini", COMMON, MESH, scenario="replications = 2\n" + lines)
-    names(0, "the default counts as a number of replications", ["run", "a.ini", "b.ini"], at("b", "replications"))
+    names(0, "the larger number of replications wins", ["run", "a.ini", "b.ini"], at("b", "replications"))
     equal([len(seconds) for seconds in times("results/a+b").values()], [10, 10], "so both files get 10 runs")
 names(0, "a raised maximum still limits the other file", ["check", "a.ini", "b.ini"], "a.ini:1: replications-max")
 

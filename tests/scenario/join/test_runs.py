@@ -8,7 +8,7 @@ import subprocess
 from pathlib import Path
 
 from lab import HERE, SLOW, banyan, check, end, equal, query, text, write
-from files import COMMON, CRASHES, MESH, TREE, line_of, runs, runs_of, save
+from files import COMMON, CRASHES, MESH, TREE, runs, runs_of, save
 
 ROOT = Path(HERE, "../../..").resolve()
 
@@ -135,14 +135,8 @@ own = save("own/mine.ini", COMMON, MESH.replace("flood", "mine"), CRASHES)
 if "without Python" in banyan("check", own, "--plugin", "mine.py").stderr:
     check(True, "a plug-in # SKIP this program has no bridge to Python")
 else:
-    notes = banyan("check", tree, own, "--plugin", "mine.py").stderr
-    check(line_of(tree, "defaults") in notes and own in notes and "settle" in notes,
-          "a note says that a plug-in changes the defaults of the other file", notes)
-
-    fixed = save("fixed.ini", COMMON, TREE, CRASHES,
-                 scenario="replications = 2\nsettle = 0 s\ndrain = 5 s\n")
-    equal(banyan("check", fixed, own, "--plugin", "mine.py").stderr, "", "but not if that file sets these keys")
-    gives_runs_alone("a plug-in", ["fixed", "mine"], fixed, own, options=("--plugin", "mine.py"))
+    equal(banyan("check", tree, own, "--plugin", "mine.py").stderr, "", "a plug-in changes no default of another file")
+    gives_runs_alone("a plug-in", ["tree", "mine"], tree, own, options=("--plugin", "mine.py"))
 
     write("reader.py", """import banyan
 class Reader(banyan.Protocol):
@@ -155,10 +149,10 @@ class Reader(banyan.Protocol):
 """)
     write("choice.txt", "1")
     reader = save("own/reader.ini", COMMON, MESH.replace("flood", "reader"), "table = choice.txt\n")
-    gives_runs_alone("a plug-in's text", ["fixed", "reader"], fixed, reader, options=("--plugin", "reader.py"))
+    gives_runs_alone("a plug-in's text", ["tree", "reader"], tree, reader, options=("--plugin", "reader.py"))
 
     write("own/choice.txt", "2")
-    gives_runs_alone("a file of that name next to its scenario", ["fixed", "reader"], fixed, reader,
+    gives_runs_alone("a file of that name next to its scenario", ["tree", "reader"], tree, reader,
                      options=("--plugin", "reader.py"))
 
 write("crash.c", """#include <stdio.h>
