@@ -1,7 +1,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Draws the default figures of seeded random scenarios, and checks their numbers against results.db.
 
-A text with a digit that no rule explains fails.  Means are computed here, from the values of the runs.
+A text with a digit that no rule explains fails.  Means are computed here, from the values of the runs,
+and percentiles are checked against the histograms of all runs.
 SCENARIOS=N sets the number of scenarios."""
 import collections
 import html
@@ -30,8 +31,9 @@ FILES = {
 }
 # A file name can show another metric if a failure begins in mid-stream.  The title of its axis says so.
 TITLES = {"during failure": "delivery_ratio_failure"}
-PERCENTILES = {"latency_p50_ms", "latency_p99_ms", "latency_failure_p99_ms"}
-POOLED = {"all_messages_per_delivery", "messages_per_delivery", "bytes_per_byte", *PERCENTILES}
+POOLED = {"all_messages_per_delivery", "messages_per_delivery", "bytes_per_byte"}
+PERCENTILES = {"latency_p50_ms": ("latency", 50), "latency_p99_ms": ("latency", 99),
+               "latency_failure_p99_ms": ("latency_during", 99)}
 UNITS = {"%": 100, "ms": 1, "s": 1e-3, "thousand": 1e-3, None: 1}
 NAMES = re.compile("p50|p99|back at 99 %")      # the digits in the names of metrics
 seen = collections.Counter()
@@ -114,8 +116,30 @@ class Figure:
 
     def pooled(self, variant, point, metric):
         return self.db.execute(
-            "SELECT pooled FROM summary WHERE variant = ? AND point = ? AND metric = ?",
-            (variant, point, metric)).fetchone()[0]
+            "SELECT 1.0 * sum(numerator) / sum(denominator) FROM run JOIN metric ON run = id "
+            "WHERE variant = ? AND point = ? AND name = ?", (variant, point, metric)).fetchone()[0]
+
+    def percentile(self, variant, point, metric):
+        """The stored percentile, which must lie in the bucket that holds this rank among the deliveries of all runs."""
+        histogram, percent = PERCENTILES[metric]
+        buckets = self.db.execute(
+            "SELECT low / 1e6, high / 1e6, sum(count) FROM run JOIN histogram ON run = id "
+            "WHERE variant = ? AND point = ? AND name = ? GROUP BY low ORDER BY low", (variant, point, histogram))
+        deliveries = [(low, high) for low, high, count in buckets for _ in range(count)]
+        low, high = deliveries[math.ceil(percent * len(deliveries) / 100) - 1]
+
+        stored, = self.db.execute("SELECT mean FROM summary WHERE variant = ? AND point = ? AND metric = ?",
+                                  (variant, point, metric)).fetchone()
+        assert low <= stored <= high, f"{metric} of {variant} is stored as {stored}, but lies from {low} to {high}"
+        seen["percentile"] += 1
+        return stored
+
+    def value(self, variant, point, metric):
+        if metric in PERCENTILES:
+            return self.percentile(variant, point, metric)
+        if metric in POOLED:
+            return self.pooled(variant, point, metric)
+        return statistics.fmean(self.runs(variant, point, metric))
 
     def recorded(self, variant):
         return self.db.execute("SELECT min(id) FROM run WHERE variant = ? AND point = ? AND id IN "
@@ -144,8 +168,7 @@ class Figure:
     def check_summary(self):
         for _, place, mean, _, _, _, rounded, unit, metric, variant, swept in self.rows:
             cell = variant, self.point_at(place) if swept else self.point, metric
-            value = self.pooled(*cell) if metric in POOLED else statistics.fmean(self.runs(*cell))
-            true = UNITS[unit or None] * value
+            true = UNITS[unit or None] * self.value(*cell)
             assert math.isclose(float(mean), true), f"{metric} of {variant} is {true}, not {mean}"
             if not swept:
                 self.explain(rounded, agrees(rounded, true), "summary")
@@ -247,11 +270,12 @@ class Figure:
                 assert min(ratios) < 0.99, f"{metric} leaves out no deliveries"
             if not values or (difference and row[2] == "NaN" and "No mark: " in " ".join(self.texts)):
                 continue
-            is_pooled = metric in POOLED and not difference
-            mean = factor * self.pooled(row[0], point, metric) if is_pooled else statistics.fmean(values)
+            mean = statistics.fmean(values)
             if difference and metric in PERCENTILES:
-                base, other = (self.pooled(variant, point, metric) for variant in self.variants)
-                mean = factor * (other - base)
+                first, second = (self.percentile(variant, point, metric) for variant in self.variants)
+                mean = factor * (second - first)
+            elif not difference and (metric in POOLED or metric in PERCENTILES):
+                mean = factor * self.value(row[0], point, metric)
             assert math.isclose(float(row[2]), mean, abs_tol=1e-6), f"{row} is drawn, but the mean is {mean}"
             seen["mean"] += 1
             shares.append(100 - mean if missed else mean)
@@ -344,7 +368,7 @@ class Figure:
         self.explain_any(numbers, "bar")
 
     def check_boxes(self):
-        self.explain_any([self.unit() * self.pooled(variant, self.point, metric)
+        self.explain_any([self.unit() * self.percentile(variant, self.point, metric)
                           for variant in self.variants for metric in ("latency_p50_ms", "latency_p99_ms")], "box")
 
     def check_failure(self):
@@ -437,7 +461,7 @@ def main():
         with tempfile.TemporaryDirectory() as work:
             faults = faults_of(text, pathlib.Path(work))
         tap.check(not faults, f"scenario {number}", "\n".join([*faults, text]))
-    kinds = ("tick", "row", "mean", "height", "failure", "spread", "count", "bar")
+    kinds = ("tick", "row", "mean", "percentile", "height", "failure", "spread", "count", "bar")
     tap.check(all(seen[kind] for kind in kinds), f"every rule was used: {dict(seen)}")
     tap.end()
 
