@@ -64,11 +64,9 @@ for keys, words in (("x = depth\ny = latency_p99_ms", "use delivery_ratio"), ("x
                     ("x = nonsense", "a metric")):
     says(2, words, f"{keys!r} gets a way out", "check", write("bad.ini", f"{BASE}[plot d]\n{keys}\n"))
 
-RELEASED = Path(HERE).parent / "released"
 GLIB = subprocess.check_output(["pkg-config", "--cflags", "glib-2.0"], text=True).split()
-subprocess.run([*shlex.split(os.environ.get("CC", "cc")), "-shared", "-fPIC", f"-I{RELEASED}/contract-13/include",
-                *GLIB,
-                RELEASED / "cases/own_depth.c", "-o", "own.so"], check=True)
+subprocess.run([*shlex.split(os.environ.get("CC", "cc")), "-shared", "-fPIC", f"-I{HERE}/../../sim", *GLIB,
+                f"{HERE}/own_depth.c", "-o", "own.so"], check=True)
 run(write("s.ini", BASE.replace("flood", "own") + "[plot d]\nx = depth\ny = latency_mean_ms\n"), "--plugin", "./own.so")
 text("plot", "out")
 equal(points("d"), [(7, 1)], "a plug-in's metric `depth` stays the x axis, also if the plug-in is not loaded")
