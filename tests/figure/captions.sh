@@ -10,7 +10,7 @@ BANYAN=$(realpath "${BANYAN:-./banyan}")
 # draw NAME LINE...: floods ten nodes at 0 s, 1 s, ... 9 s with these further lines, and draws the figures
 draw() {
     printf '%s\n' '[network]' 'latency = 10 ms' '[protocol]' 'kind = flood' '[workload w]' 'kind = publish' \
-        '[overlay]' 'nodes = 10' "${@:2}" > "$1.ini"
+        'publications = 10' '[overlay]' 'nodes = 10' "${@:2}" > "$1.ini"
     plots=results/$1/plots
     "$BANYAN" run "$1.ini" -j 1 --set scenario.replications=1 > answer 2> said
     "$BANYAN" plot "results/$1" > list 2>> said
@@ -46,7 +46,8 @@ has "$plots/o.caption.md" 'not representative[^.]*\(only in "coin"\)' "an atypic
 lacks "$plots/o.caption.md" 'covers only pub' "without a failure, the mean covers all publications"
 
 # Nine hops of 2 s take longer than the 10 s that follow the last publication.
-draw grid 'kind = chain' '[sweep]' 'network.latency = 1 s, 2 s' 'overlay.nodes = 3, 10' 'workload.w.size = 1 kB, 5 kB'
+draw grid 'kind = chain' '[scenario]' 'drain = 10 s' \
+    '[sweep]' 'network.latency = 1 s, 2 s' 'overlay.nodes = 3, 10' 'workload.w.size = 1 kB, 5 kB'
 has "$plots/summary.caption.md" 'Size: 5 kB\. Only 4 of the 8 ' "the summary says that it omits sweep points"
 has "$plots/summary.caption.md" 'lower bounds \(at [a-z ]*latency = 2 s and nodes = 10\)' \
     "a footnote names the parameter of a value"

@@ -150,7 +150,8 @@ check "variants without room are named as missing, and the ninth has a colour of
 
 source_is_up() {
     printf '%s\n' "$base" "$tree" "$mesh" '[overlay]' 'nodes = 100' |
-        sed 's/^replications = 3/replications = 10/; /^spare/d; s/^fraction = 0 %/fraction = 30 %/' > down.ini
+        sed 's/^replications = 3/replications = 10/; s/^fraction = 0 %/fraction = 30 %/' |
+        sed 's/^spare = source/spare = none/' > down.ini
     run down && plot down && [ "$(sqlite3 results/down/results.db "SELECT count(*) FROM event WHERE node = 0")" -gt 0 ] &&
         ! texts results/down/plots/overlay.svg | grep -x '0 % reached.*\|.*source is down.*' || return 1
     sed -i 's/^fraction = 30 %/nodes = 0/' down.ini
