@@ -5,12 +5,15 @@
  * each key with a default was written.  `-p /defaults/protocol/flood` tests one kind. */
 #include "combinations/models.h"
 #include "fail.h"
+#include "scenario/defaults/defaults.h"
 
 #define BALTIC "overlay.kind=file;overlay.path=topologies/baltic.csv"
 #define TRACE "tests/fuzz/inputs/trace/oversim"
 
 /* What chance does not find: the test, and alternative settings. */
 static const char *const hints[][2] = {
+    { "/scenario", "scenario.replications=10" },
+    { "/nodes", "nodes.a.members=random(3);nodes.a.network.upload=1 Mbit/s" },
     { "/overlay/file", BALTIC },
     { "/network/cities", "network.latency=cities(topologies/cities.csv)" },
     { "/network/coordinates", "network.latency=coordinates(topologies/baltic.coordinates)" },
@@ -132,11 +135,6 @@ static char *draw_context(Draft *draft, const Subject *subject, uint32_t attempt
 
 /* ---- comparing ---- */
 
-static gint by_name(gconstpointer a, gconstpointer b)
-{
-    return strcmp(((const MetricRow *)a)->name, ((const MetricRow *)b)->name);
-}
-
 /* Returns all rows of a run but its remarks.  Free the text. */
 static char *rows_of(const Draft *draft)
 {
@@ -148,7 +146,6 @@ static char *rows_of(const Draft *draft)
     if (!result)
         return NULL;
     g_array_set_size(result->remarks, 0);
-    g_array_sort(result->metrics, by_name); /* columns keep the places that they had in earlier releases */
     for (guint i = 0; i < result->events->len; i++) {
         EventRow *event = &g_array_index(result->events, EventRow, i);
         if (strcmp(event->kind, "leave") == 0)
@@ -173,8 +170,21 @@ static bool replaces_recovery(const Draft *draft, const char *section, const Par
     return g_str_equal(key->name, "until") && value_in(draft, section, "recover-after");
 }
 
+/* The value that a rule has derived for the key in this scenario, or else its constant default. */
+static const char *default_in(const Scenario *scenario, const char *section, const Param *key)
+{
+    for (guint i = 0; i < scenario->supplied->len; i++) {
+        const Supplied *one = &g_array_index(scenario->supplied, Supplied, i);
+        g_autofree char *place = g_strjoin(".", one->section, one->name, NULL);
+        if (one->param == key && g_str_equal(place, section))
+            return one->value;
+    }
+    return key->fallback;
+}
+
 /* False if the draft has the key already, or is invalid with it. */
-static bool write_default(Draft *draft, const Subject *subject, const char *section, const Param *key)
+static bool write_default(Draft *draft, const Subject *subject, const char *section, const Param *key,
+                          const char *value)
 {
     guint before = draft->sets->len;
     if (is_call(subject)) {
@@ -182,14 +192,14 @@ static bool write_default(Draft *draft, const Subject *subject, const char *sect
         if (!g_str_has_prefix(call, subject->kind->name))
             return false;
         if (strchr(call, '(')[1] == ')')
-            draft_set(draft, "network.latency=%s(%s = %s)", subject->kind->name, key->name, key->fallback);
+            draft_set(draft, "network.latency=%s(%s = %s)", subject->kind->name, key->name, value);
         else
-            draft_set(draft, "network.latency=%.*s, %s = %s)", (int)strlen(call) - 1, call, key->name, key->fallback);
+            draft_set(draft, "network.latency=%.*s, %s = %s)", (int)strlen(call) - 1, call, key->name, value);
     } else {
         if (value_in(draft, section, key->name) || ends_spread_start(draft, subject, key) ||
             replaces_recovery(draft, section, key))
             return false;
-        draft_set(draft, "%s.%s=%s", section, key->name, key->fallback);
+        draft_set(draft, "%s.%s=%s", section, key->name, value);
     }
     return draft_keep(draft, before);
 }
@@ -272,8 +282,10 @@ static void compare(Draft *draft, const Subject *subject, const char *section, G
     g_autofree char *plain = rows_of(draft);
     if (!plain)
         return;
+
+    g_autoptr(Plan) plan = draft_plan(draft);
     for (const Param *p = subject->params; p->type; p++)
-        if (has_default(p) && write_default(draft, subject, section, p))
+        if (has_default(p) && write_default(draft, subject, section, p, default_in(plan->scenarios[0], section, p)))
             g_ptr_array_remove(open, (gpointer)p);
     assert_unchanged(draft, before, plain);
     for (const Param *p = subject->params; p->type; p++)

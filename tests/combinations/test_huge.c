@@ -137,9 +137,11 @@ static void size_is_not_cut(Trial *trial)
 }
 
 /* A period of 68 years lies as far beyond the run as one of 24 days, but a few of them overflow the nanoseconds.
- * A random phase can take other random numbers, so the counts need not be equal. */
+ * A random phase can take other random numbers, so the counts need not be equal.
+ * The time for settling is fixed, because its default can be a number of periods. */
 static void years_do_not_overflow(Trial *trial)
 {
+    draft_set(trial->draft, "scenario.settle=0 s");
     g_autoptr(GHashTable) days = metrics_at(trial, EDGE_31 + 1, " ms");
     for (uint64_t edge = EDGE_31; days && edge <= EDGE_32; edge *= 2) {
         g_autoptr(GHashTable) years = metrics_at(trial, edge + 1, " s");

@@ -118,9 +118,9 @@ def sockets() -> None:
 
     study(SOCKETS, "variant calm:", variant("hit", outage(1, "10 s", "45 s")))
     equal(cells_of("compare", "out", "--details")[0][0][1:3], ["100.0", "25.0"], "the comparison has 10 of 40 messages")
-    drawn = text("plot", "out")
-    check("connections-completed" in drawn.split()[0],
-          "the list of figures begins with the completed connections", drawn)
+    with open(text("plot", "out").split()[0], encoding="utf-8") as figure:
+        drawn = figure.read()
+    check("connections completed" in drawn.lower(), "the first figure shows the completed connections", drawn)
 
 
 def screens() -> None:

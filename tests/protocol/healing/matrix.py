@@ -20,7 +20,7 @@ REPAIR = "repair = grandparent; max-degree = 4"
 FAST = "heartbeat = 250 ms; retry = 300 ms"
 DESIGNS = {  # name: (overlay, protocol)
     "tree-grandparent": (KARY, f"tree; {REPAIR}"),
-    "tree-no-limit": (KARY, "tree; repair = grandparent"),
+    "tree-no-limit": (KARY, "tree; repair = grandparent; max-degree = 0"),
     "tree-root": (KARY, "tree; repair = root; max-degree = 4"),
     "tree-backup": (KARY, "tree; repair = backup; max-degree = 4"),
     "tree-new-root": (KARY, f"tree; {REPAIR}; new-root = yes"),

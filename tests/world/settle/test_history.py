@@ -70,16 +70,16 @@ for failure in ("churn; session = 10 s; downtime = 30 s",
                 "arrivals; rate = 50 /s; session = 10 s",
                 "arrivals; rate = 50 /s; session = exponential(10 s)"):
     spans = sessions(calls(failure))
-    instants = range(0, SETTLE + 20, 5)
+    instants = range(-SETTLE, 20, 5)
     check_counts([sum(a <= time < b for a, b in spans) for time in instants], 500, f"{failure}: nodes that are up")
     check_counts([sum(time < a <= time + 5 for a, _ in spans) for time in instants], 250, "joins in 5 s")
     if "session = 10 s" in failure:
-        equal({round(b - a, 6) for a, b in spans if 0 < a < SETTLE}, {10}, "sessions keep their length across time 0")
+        equal({round(b - a, 6) for a, b in spans if -SETTLE < a < 0}, {10}, "sessions keep their length across time 0")
 
-for key, first in (("begin = up", SETTLE + 10), ("at = 1 s", SETTLE + 1)):
+for key, first in (("begin = up", 10), ("at = 1 s", 1)):
     found = calls("churn; session = 10 s; downtime = 30 s; " + key)
     equal(min(finish for _, finish in sessions(found)), first, f"churn with {key} does not run before time 0")
 
-equal((found["start"][0], found["publish"]), ((0, 0), [(0, SETTLE + 2)]), "a protocol's clock starts with the nodes")
+equal((found["start"][0], found["publish"]), ((0, -SETTLE), [(0, 2)]), "the clock reads 0 when settling ends")
 says(2, "node 0 at -60 s: broken", "an error has the scenario time", *RUN, "--set=protocol.kind=broken")
 end()
