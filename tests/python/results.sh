@@ -97,7 +97,9 @@ else
     echo "ok $((n += 1)) # SKIP MPI is not installed"
 fi
 echo >> classics.py
-shows 2 'changed: classics.py' "the file is part of the hash" "$BANYAN" run "${restless[@]}" -o one --plugin classics.py
+changed='reused, because an input file or plug-in has changed'
+shows 0 "0 of 4 runs $changed" "the file is part of the hash" \
+    "$BANYAN" run "${restless[@]}" -o one --plugin classics.py
 
 echo 'seen = []' > helper.py
 mine <<'END'
@@ -109,7 +111,7 @@ def publish(self, p):
 END
 shows 0 ',seen,1,' "a module next to the file starts afresh in each run" ring --replications 3 -j 1
 echo >> helper.py
-shows 2 'changed: helper.py' "and is part of the hash" "$BANYAN" run ring.ini --plugin mine.py --replications 3
+shows 0 "0 of 3 runs $changed" "and is part of the hash" "$BANYAN" run ring.ini --plugin mine.py --replications 3
 [ ! -e __pycache__ ]
 outcome $? "nothing is written next to the file"
 

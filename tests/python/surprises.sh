@@ -75,7 +75,8 @@ shows 0 "coin.ini --plugin 'my code/coin.py' --seed" "the page names no imported
 rm loaded
 for command in 'why results/coin' 'plot coin.ini' 'report coin.ini'; do
     shows 2 "made with a plug-in.*add --plugin 'my code/coin.py'$" "without it: $command" eval "banyan $command"
-    same "one line" 1 "$(wc -l <<< "${output:?}")"
+    [[ $command == *.ini ]] && lines=2 || lines=1 # a file also gets the error of its unknown kind
+    same "and nothing else" "$lines" "$(wc -l <<< "${output:?}")"
 done
 test ! -e loaded
 outcome $? "nothing is loaded unasked"

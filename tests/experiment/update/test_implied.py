@@ -9,16 +9,17 @@ from stored import BASE, alter, ends, everything, rows_by_run, run
 
 EDITED = BASE.replace("degree = 6", "degree = 4")
 PLACE = "results/s"
+KEPT = "kept/s"  # as deep as PLACE, because results store the relative path of their scenario
 
 run(EDITED, "fresh")
-run(BASE, "before")
-text("plot", "before")
-BEFORE = everything("before")
+run(BASE, KEPT)
+text("plot", KEPT)
+BEFORE = everything(KEPT)
 
 
 def restore(scenario=EDITED):
     shutil.rmtree("results", ignore_errors=True)
-    shutil.copytree("before", PLACE)
+    shutil.copytree(KEPT, PLACE)
     write("s.ini", scenario)
 
 

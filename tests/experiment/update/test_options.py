@@ -138,7 +138,7 @@ def repeated_run():
     check("differs" not in text("why", PLACE), "why says nothing about an equal run of another version")
 
     alter(PLACE, "UPDATE meta SET value = replace(value, '10 ms', '30 ms') WHERE key = 'scenario'")
-    check("10 then, 30 now" in " ".join(text("why", PLACE).split()), "but names a change that is no miss")
+    ends(banyan("why", PLACE), 2, "10 then, 30 now", "but fails on a change, even one that is no miss")
 
 
 def option_that_undoes_an_edit():
