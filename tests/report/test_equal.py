@@ -35,7 +35,7 @@ def variants(count):
 def banyan(command, seed, more, *options):
     with tempfile.TemporaryDirectory() as directory:
         with open(os.path.join(directory, "s.ini"), "w") as file:
-            file.write(f"[scenario]\nseed = {seed}\n{SCENARIO}{more}")
+            file.write(f"[scenario]\nreplications = 10\nseed = {seed}\n{SCENARIO}{more}")
         return subprocess.run([BANYAN, command, "s.ini", *options], cwd=directory, capture_output=True, text=True,
                               check=True).stdout
 

@@ -16,9 +16,10 @@ PRINTED_INTERVAL = r"\d\.\d+ to \d"
 STREAM = "[workload w]; kind = publish; publications = 10; interval = 500 ms"
 
 
-def said(scenario, *words, command="run", head=""):
+def said(scenario, *words, command="run"):
     """Returns the exit status, and all output in one line."""
-    write("s.ini", f"[scenario]; {head}; {scenario}\n".replace("; ", "\n"))
+    runs = "" if "replications =" in scenario else "replications = 10; "
+    write("s.ini", f"[scenario]; {runs}{scenario}\n".replace("; ", "\n"))
     shutil.rmtree("out", ignore_errors=True)
     done = banyan(command, "s.ini", "-o", "out", *words)
     return done.returncode, " ".join((done.stdout + done.stderr).replace("─", "").split())

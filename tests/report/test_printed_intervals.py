@@ -15,7 +15,8 @@ EQUAL = "same in all runs"
 
 
 def use(scenario):
-    write("s.ini", f"[scenario]; {scenario}\n".replace("; ", "\n"))
+    runs = "" if "replications" in scenario else "replications = 10; "
+    write("s.ini", f"[scenario]; {runs}{scenario}\n".replace("; ", "\n"))
 
 
 def estimate(metric, *options):
@@ -65,7 +66,7 @@ def equal_runs():
     cases = (
         ("a random partition may hit the source", False,
          f"seed = 3; {LATENCIES}{STREAM}{FLOOD}kind = random-regular; degree = 4; nodes = 60; "
-         "[failure f]; kind = partition; fraction = 5 %; at = 5 s; until = 10 s"),
+         "[failure f]; kind = partition; fraction = 5 %; spare = none; at = 5 s; until = 10 s"),
         ("one of 36 receivers is more than a point", False, f"{LATENCIES}{ONE}{mesh}nodes = 38; {crash}count = 1"),
         ("one of 37 is less", True, f"{LATENCIES}{ONE}{mesh}nodes = 39; {crash}count = 1"),
         ("a named crash is not random", True, f"{LATENCIES}{ONE}{mesh}nodes = 20; {crash}nodes = 1"),

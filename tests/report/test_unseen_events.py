@@ -116,7 +116,8 @@ def covers(found, truth):
 
 
 def use(scenario):
-    write("s.ini", f"[scenario]; {scenario}\n".replace("; ", "\n"))
+    runs = "" if "replications" in scenario else "replications = 10; "
+    write("s.ini", f"[scenario]; {runs}{scenario}\n".replace("; ", "\n"))
 
 
 def width(found):

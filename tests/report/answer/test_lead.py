@@ -32,7 +32,7 @@ def subject():
 
 
 def check_study(links, sizes, option):
-    lines = (option + "[overlay] nodes = 2; [workload w] publications = 2; "
+    lines = (option + "[overlay] nodes = 2; [protocol] over = datagram; [workload w] publications = 2; "
              + "".join(f"[variant {name}] network.latency = {latency} ms; network.upload = {upload} Mbit/s; "
                        for name, (latency, upload) in links.items())
              + "[sweep] workload.w.size = " + ", ".join(f"{size} kB" for size in sizes))
@@ -47,7 +47,7 @@ def check_study(links, sizes, option):
 
 def many_series():
     """Seven conditions give fourteen series."""
-    run(scenario("[overlay] nodes = 2; [variant near] network.upload = 2 Mbit/s; "
+    run(scenario("[overlay] nodes = 2; [protocol] over = datagram; [variant near] network.upload = 2 Mbit/s; "
                  "[variant wide] network.latency = 50 ms; [sweep] workload.w.size = 1 kB, 5 kB, 50 kB; "
                  "workload.w.publications = 1, 2, 3, 4, 5, 6, 7"), "-j", 1)
     block = subject()
@@ -62,7 +62,8 @@ def unsorted_means():
     run(scenario("[overlay] nodes = 2; [workload w] publications = 200; interval = 5 s; [scenario] replications = 5; "
                  "answer = latency_mean_ms; [variant link-0] network.latency = 5 ms; network.upload = 2 Mbit/s; "
                  "[variant link-1] network.latency = 60 ms; network.upload = 100 Mbit/s; [sweep] workload.w.size = "
-                 + ", ".join(f"exponential({size} kB)" for size in (1, 100, 200, 2, 5, 150))), "-j", 1)
+                 + ", ".join(f"exponential({size} kB)" for size in (1, 100, 200, 2, 5, 150))
+                 + "; [protocol] over = datagram"), "-j", 1)
     sizes = [1, 2, 5, 100, 150, 200]
     equal(stated_leaders(subject().lead[0].rstrip("."), sizes),
           [(size, "link-0" if size < 10 else "link-1") for size in sizes], "a range passes over no other value")

@@ -122,7 +122,8 @@ def notes():
 
 
 def proof_in_json():
-    tree = ("[network]\nlatency = uniform(1 ms, 2 ms)\n[overlay]\nkind = kary-tree\narity = 3\nnodes = 2000\n"
+    tree = ("[scenario]\nreplications = 10\n[network]\nlatency = uniform(1 ms, 2 ms)\n"
+            "[overlay]\nkind = kary-tree\narity = 3\nnodes = 2000\n"
             "[protocol]\nkind = tree\n[workload w]\nkind = publish\n")
     goal = "[expect e]\nmetric = delivery_ratio\nop = ge\nvalue = 99.9999 %\n"
     done = banyan("run", write("s.ini", tree + goal), "-o", "out", "--fresh", "--strict", "--format", "json")

@@ -111,8 +111,8 @@ def comparison() -> None:
           "a float per metric, and the overview")
 
     # With 3 s for a hop, the run ends before the last nodes are reached.
-    slow = ("[scenario]\nreplications = 2\n[overlay]\nkind = chain\nnodes = 11\n[protocol]\nkind = flood\n"
-            "[workload w]\nkind = publish\n[variant a]\nlabel = x_1]\nnetwork.latency = 3 s\n"
+    slow = ("[scenario]\nreplications = 2\ndrain = 10 s\n[overlay]\nkind = chain\nnodes = 11\n"
+            "[protocol]\nkind = flood\n[workload w]\nkind = publish\n[variant a]\nlabel = x_1]\nnetwork.latency = 3 s\n"
             "[variant b]\nnetwork.latency = 1 ms\n")
     screen = text("compare", write("s.ini", slow), "-o", "bounds", "--details")
     bounds = [row for row in figures(screen).split("|") if ">" in row]

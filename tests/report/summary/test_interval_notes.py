@@ -56,6 +56,7 @@ def requests(shown):
 
 # A rare outage in the tree, a wide interval of the mesh, and a goal that both meet without a proof.
 DOUBTS = """[scenario]
+replications = 10
 seed = 6
 [network]
 latency = uniform(5 ms, 15 ms)
@@ -105,11 +106,12 @@ without_goal = requests(output("run", DOUBTS.partition("[expect")[0] + "[expect 
                                "op = ge\nvalue = 10 %\n", *NO_AUTO))
 check(int(min(numbers)[0]) > int(without_goal[0]), "it is that of the doubt that needs most", (numbers, without_goal))
 
-capped = DOUBTS.replace("seed = 6", "seed = 6\nreplications = auto\nreplications-max = 10")
+capped = DOUBTS.replace("replications = 10", "replications = auto\nreplications-max = 10")
 equal(tuple(requests(output("run", capped))), min(numbers), "auto is not advised if it adds no run")
 
 # With a fanout of 2, a publication can die out beside its source.
 GOSSIP = """[scenario]
+replications = 10
 [network]
 latency = uniform(10 ms, 60 ms)
 loss = 10 %
@@ -143,6 +145,7 @@ equal(requests(output("compare", SWEEP + GOAL.format(60))), ["auto"], "and one r
 
 # The mesh delivers most, and the lossy star is fast but misses 99 %.  So the tree can lead only in the tail.
 TAIL = """[scenario]
+replications = 10
 [network]
 latency = 10 ms
 [overlay]

@@ -17,6 +17,7 @@ BASE = "[scenario]\nreplications = 2\n[network]\nlatency = 10 ms\n[workload w]\n
 FLOOD = "[protocol]\nkind = flood\n"
 RING = "[overlay]\nkind = ring\nnodes = 8\n"
 TREE = "[overlay]\nkind = kary-tree\narity = 3\nnodes = 13\n[protocol]\nkind = tree\n"
+FIXED_ROOT = TREE + "repair = root\nnew-root = no\n"
 CRASH = "[failure f]\nkind = crash\nnodes = 1\nat = 2.5 s\n"
 EQUALIZER = "[protocol] over = connection gives connections to all"
 
@@ -72,14 +73,14 @@ def variant_lines() -> None:
     shown = written(BASE + TREE + "[variant stream]\n[variant burst]\nworkload.w.interval = 0 s\n")
     has(shown, "from 0 s to at most 9 s", "the set-up of a stream and a burst")
 
-    shown = written(BASE + TREE + "repair = root\n[variant a]\nlabel = The usual\n[variant b]\n"
+    shown = written(BASE + FIXED_ROOT + "[variant a]\nlabel = The usual\n[variant b]\n"
                     "protocol.heartbeat = 2 s\n[variant c]\nprotocol.timeout = 9 s\nworkload.w.size = 2 kB\n")
     equal({name: re.findall(r"[\d.]+ \w+", line) for name, line in lines_of(shown).items()},
           {"The usual": ["3.5 s"], "b": ["7 s", "2 s"], "c": ["9 s", "2 kB"]},
           "effective values, labels and other keys")
     has(shown, "Overlay .* 3 children .* Protocol .* the root Workload", "shared phrases are in the set-up")
 
-    shown = written(BASE + TREE + "repair = root\n[sweep]\noverlay.arity = 2, 3\nprotocol.heartbeat = 1 s, 2 s\n")
+    shown = written(BASE + FIXED_ROOT + "[sweep]\noverlay.arity = 2, 3\nprotocol.heartbeat = 1 s, 2 s\n")
     has(shown, r"Overlay \D*tree Protocol \D* the root Workload", "phrases leave out the swept values")
     lacks(written(BASE + TREE + "timeout = 9 s\n"), "timeout (= )?9 s", "and so are keys without an effect")
     has(written(BASE + TREE + "repair = root\ntimeout = 4 s\n[nodes a]\nmembers = 1\nprotocol.timeout = 9 s\n"),
@@ -93,7 +94,7 @@ def variant_lines() -> None:
     has(shown, "g.edges; .* one direction .* b .* through a neighbor.* c HyParView.* iroh",
         "directed, neighbor and search have phrases")
 
-    busy = BASE + TREE + "repair = root\n[variant a]\n[variant b]\nprotocol.suspect-busy = no\n"
+    busy = BASE + TREE + "repair = root\nsuspect-busy = yes\n[variant a]\n[variant b]\nprotocol.suspect-busy = no\n"
     busy = busy.replace("[network]\n", "[network]\nupload = 1 Gbit/s\n")
     has(written(busy), "a a busy neighbor can .* b a busy neighbor does not", "a contrast")
     lacks(written(busy + "protocol.repair = none\n"), "busy neighbor (can|does)", "needs two variants that have it")
