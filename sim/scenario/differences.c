@@ -48,6 +48,11 @@ bool setting_is_condition(const Section *section, const char *key)
     return is_size || setting_is_of_environment(section, key);
 }
 
+static bool is_borrowed(const Section *section, const char *key)
+{
+    return section_borrows(section->type) && !params_find(section->type->params, key);
+}
+
 /* A node inherits the value of another set that it is in, or else that of the section which owns the key. */
 static const char *inherited_value(const Ini *settings, const Section *set, const char *key)
 {
@@ -67,7 +72,7 @@ static const char *inherited_value(const Ini *settings, const Section *set, cons
 
 const char *setting_default(const Ini *settings, const Section *section, const char *key)
 {
-    if (section_borrows(section->type))
+    if (is_borrowed(section, key))
         return inherited_value(settings, section, key);
 
     const Param *param = param_of(section, key);
@@ -80,7 +85,7 @@ const char *setting_default(const Ini *settings, const Section *section, const c
 
 bool setting_is_default(const Ini *settings, const Section *section, const char *key, const char *text)
 {
-    const char *usual = section_borrows(section->type) ? NULL : setting_default(settings, section, key);
+    const char *usual = is_borrowed(section, key) ? NULL : setting_default(settings, section, key);
     return usual && param_values_equal(param_of(section, key), text, usual);
 }
 

@@ -31,7 +31,7 @@ bool setting_is_condition(const Section *section, const char *key);
 /* Returns the value that a key would have without its line; NULL if the settings do not tell. */
 const char *setting_default(const Ini *settings, const Section *section, const char *key);
 
-/* True if `text` is that value.  The keys of a node set have no default of their own. */
+/* True if `text` is that value.  The keys that a node set borrows have no default of their own. */
 bool setting_is_default(const Ini *settings, const Section *section, const char *key, const char *text);
 
 /* Gives each value of a variant the first spelling that the file has for it, so that equal values have equal texts. */
