@@ -81,7 +81,8 @@ def sweeps():
     check("Tail" not in lines_of(answer), "a level that no variant reaches at the quoted point needs no line")
 
     block = read(markdown("rising-rate")).blocks[0]
-    has(block.lines["mesh"], r"to >[\d.]+ %; overloaded from 2.5 Mbit/s on$", "the start of an overload is named")
+    has(block.lines["mesh"], r"to >[\d.]+ %; at least 99 % up to 2.5 Mbit/s; overloaded from 2.5 Mbit/s on$",
+        "the start of an overload is named")
     has(text("compare", "results/rising-rate"), "from 2.5 Mbit/s", "no line ends before a unit")
 
     answer = read(markdown("attack"))
@@ -217,7 +218,7 @@ def plot_over_time():
 
 def bound_beside_goal():
     """The server needs more time per call than lies between two calls."""
-    goal = "[expect e]\nmetric = completion_p99_ms\nop = lt\nvalue = 1 s\n"
+    goal = "[expect e]\nmetric = completion_mean_ms\nop = lt\nvalue = 1 s\n"
     variants = "".join(f"[variant v{ms}]\nrpc.api.service-time = {ms}.321 ms\n" for ms in range(56, 60))
     server = Path(HERE, "studies/outage.ini").read_text(encoding="utf-8").partition("attempt-timeout")[0]
     answer = read(text("compare", write("bound.ini", server + goal + variants), "--format", "md"))
@@ -434,10 +435,10 @@ def verdict(name, metric):
 def percentiles():
     lines = study("small-group")
     check(all(re.search("^both|chance", lines[label]) for label in ("Speed", "Tail")), "equal runs: no order", lines)
-    equal(verdict("small-group", "latency_p99_ms"), "not comparable", "nor has their 99th percentile")
+    equal(verdict("small-group", "latency_p99_ms"), "unclear", "nor has their 99th percentile")
 
     lines = changed("small-group", "[scenario]", "[scenario]\nanswer = latency_p99_ms")
-    has(lines["Time"], "Not ranked .*receivers.*multicast", "the answer follows that verdict")
+    has(lines["Time"], "both have 277 ms", "fewer receivers do not lower the percentile of all runs")
 
     metrics = "latency_p50_ms", "latency_max_ms[nodes.others]", "latency_mean_ms", "latency_p50_ms[nodes.weak]"
     equal([verdict("slow-leaf", metric) for metric in metrics], ["wide"] * 2 + ["not comparable"] * 2,

@@ -2,6 +2,7 @@
 /* Two designs differ in one more key, for every key of the registry.  The line Unequal names it if it changes the
  * conditions or what is counted.  Another spelling, or a default that is written out, gives no line. */
 #include "core/declared.h"
+#include "experiment/database/old_defaults.h"
 #include "registry.h"
 #include "report/answer/quote_private.h"
 #include "report/invented.h"
@@ -26,8 +27,8 @@ static const struct {
 
 static bool changes_conditions(const char *section, const char *key)
 {
-    static const char *const erasure_code[] = { "packets", "needed", "packet-groups", NULL };
-    if (g_str_equal(section, "workload") && g_strv_contains(erasure_code, key))
+    static const char *const remedies[] = { "packets", "needed", "packet-groups", "standby", "takeover-after", NULL };
+    if (g_str_equal(section, "workload") && g_strv_contains(remedies, key))
         return false;
 
     for (guint i = 0; i < G_N_ELEMENTS(condition_keys); i++) {
@@ -77,8 +78,9 @@ static Values values_of(const Param *param)
 /* `common` has lines of the scenario.  Returns the text of the line Unequal, or NULL.  Free it. */
 static char *unequal_line(const char *common, const char *of_a, const char *of_b)
 {
-    g_autofree char *text =
-        g_strdup_printf("%s; [variant a]; %s; [variant b]; %s; messages: 1; row b; messages: 1", common, of_a, of_b);
+    const char *with_present_defaults = "INSERT INTO meta VALUES ('" META_FALLBACKS "', '{}')";
+    g_autofree char *text = g_strdup_printf("%s; [variant a]; %s; [variant b]; %s; messages: 1; row b; messages: 1; %s",
+                                            common, of_a, of_b, with_present_defaults);
     g_autoptr(Samples) samples = invent(text);
     g_autoptr(GArray) shown = g_array_new(FALSE, TRUE, sizeof(guint));
     g_autoptr(Overview) overview = overview_new(&(Comparison){ .samples = samples, .metrics = shown });

@@ -4,8 +4,8 @@ import contextlib
 import re
 import sqlite3
 
-from lab import end
-from textbook import ALL, HALF, INNER, ROOT, call, case, expecting, folder, says, scenario
+from lab import banyan, end
+from textbook import ALL, HALF, INNER, ROOT, call, case, expecting, folder, need, says, scenario
 
 
 def blames_variant():
@@ -14,13 +14,16 @@ def blames_variant():
     says(text, "check", must=rf"case.ini:({line}|{line + 1}):", allowed=(2,))
 
 
-def earlier_release(fail, **patterns):
+def earlier_release(fail, must, never):
     """Its runs have no facts, so they are not exact."""
     text = scenario(fail=fail, runs=2)
     call(text, "run")
     with contextlib.closing(sqlite3.connect(folder(text) / "results/case/results.db")) as db:
         db.executescript("DELETE FROM run_facts; UPDATE meta SET value = '0.9.0' WHERE key = 'version'")
-    says(text, **patterns)
+
+    done = banyan("merge", folder(text) / "results/case", "-o", folder(text) / "merged")
+    printed = " ".join((done.stdout + done.stderr).split())
+    need(done.returncode == 0 and re.search(must, printed, re.I) and not re.search(never, printed, re.I), printed)
 
 
 DOWN, NOBODY = r"sources? (is |was |were )?down", r"no (receiver|member)"
