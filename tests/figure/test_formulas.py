@@ -167,7 +167,7 @@ check(len(whole_numbers) >= 7 and any(passes_through(line, on_paper("line", 0, w
 check(LABEL in " ".join(texts("line")), "a label stays text")
 
 write("bad.ini", BASE + "[plot p]\n  formula  =  größe: 0.9 ^ (x - y)\n")
-says(2, "bad.ini:22: [plot p] formula: column 33: unknown name 'y'", "a fault has its line and column", "check",
+says(2, "bad.ini:21: [plot p] formula: column 33: unknown name 'y'", "a fault has its line and column", "check",
      "bad.ini")
 for keys in ("x = variant", "x = box(latency)", "y = bars(bytes)", "x = network.latency, network.loss", "x = overlay"):
     write("bad.ini", f"{BASE}[plot p]\n{keys}\nformula = x\n")

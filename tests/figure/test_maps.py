@@ -45,7 +45,7 @@ def small_overlays():
     check("omitted" not in caption("map"), "two nodes have no link to omit", caption("map"))
 
     run(write("dense.ini", scenario("random-regular\ndegree = 8", 20)), "-j", 1, "--replications", 1)
-    check("overlay.svg" not in text("plot", "out"), "programs get the same list as before")
+    check("overlay.svg" in text("plot", "out"), "a pipe lists the map too")
 
 
 def churn():

@@ -94,7 +94,8 @@ check(len(rows) == 4 and not unmarked_lines("summary"), "equal results alone mer
 
 # The source sends 1 MB to each other node in turn, which takes 0.8 s each.
 STAR = BASE.replace("nodes = 40", "kind = star").replace("10 ms", "10 ms\nupload = 10 Mbit/s") + "size = 1 MB\n"
-rows = study(STAR + "[protocol]\nkind = tree\n[sweep]\noverlay.nodes = 10, 100, 1000\n" + ONLY_SUMMARY)
+rows = study(STAR + "[protocol]\nkind = tree\nover = datagram\n[sweep]\noverlay.nodes = 10, 100, 1000\n" +
+             ONLY_SUMMARY)
 check("7.21" in rows[0] and any(title.startswith("latency p99 (s)") for title in texts("summary")),
       "table and figure give long times in seconds", rows)
 equal({axis[2] for axis in layout("summary", "xaxis")}, {"1"}, "10, 100 and 1,000 get a logarithmic axis")

@@ -97,7 +97,7 @@ def repaired_tree() -> None:
     check("new link" in caption("map") and "new link" in caption("shaded"), "both maps have the new links")
 
     run(write("plain.ini", "[scenario]\nreplications = 1\n" + tree), "-j", 1)
-    check("overlay.svg" not in text("plot", "out"), "programs get the same list as before")
+    check("overlay.svg" in text("plot", "out"), "a pipe lists the map too")
 
 
 def ranges() -> None:

@@ -58,7 +58,7 @@ def values() -> None:
           "a strip has its cell, its final loss and its limit", words)
     equal([sorted(spans) for spans in failures(FIGURE)], [[(9.5, 9.5), (9.5, 13.5)]] * 2, "and its failures")
     check("shorter than a step" in caption(FIGURE), "the caption says what a step does to a peak", caption(FIGURE))
-    check(FIGURE not in done.stdout, "a pipe keeps its paths", done.stdout)
+    check(FIGURE in done.stdout, "a pipe lists the strips too", done.stdout)
 
     draw(CHAIN + "[scenario] deadline = 1 s; [workload w] publications = 15; [variant alone]; "
          "[plot curve] x = time; y = missed_share; [plot ms] x = time; x-label = time (ms); "

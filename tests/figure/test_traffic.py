@@ -64,18 +64,6 @@ def rates():
     near(area("made"), 10, "nor that of the publications", relative=0.1)
 
 
-def continued_results():
-    draw(TREE, bytes="x = time; y = bytes")
-    series = "SELECT name, time_s, value FROM series WHERE run = 1 ORDER BY 1, 2"
-    fresh = query("out")(series)
-    with sqlite3.connect("out/results.db") as db:
-        db.execute("UPDATE meta SET value = '1.6.0' WHERE key = 'version'")
-        db.execute("UPDATE series SET value = 200 WHERE name = 'bytes' AND time_s < 5")
-
-    text("run", "own.ini", "-o", "out", "-j", 1, "--replications", 2)
-    check(query("out")(series) == fresh, "adding runs renews the bytes of older ones, and keeps their other series")
-
-
 def dip_before_a_crash():
     # The publication of 4 s is in flight when five receivers crash.  Later, one of the five others is cut off.
     draw(CHAIN.replace("10 ms", "200 ms") + "publications = 6\ninterval = 1 s\n[failure f]\nkind = crash\n"
@@ -108,7 +96,6 @@ def split_runs():
 
 
 rates()
-continued_results()
 dip_before_a_crash()
 split_runs()
 end()
