@@ -84,7 +84,7 @@ for source in file, "out":
 file = scenario("kind = hyparview\nnodes = 60\nactive = 3\njoin = 0 s",
                 "[failure c]\nkind = crash\nat = 500 ms\nfraction = 60 %\n",
                 "replications = 1\nsettle = 5 s\ndrain = 10 s")
-run(file, *PLUGIN)
+run(file, *PLUGIN, "--set=network.crashed-nodes=reset", "--set=network.connection-timeout=30 s")
 LOG.write_text("")
 answer = ask("why", "out", *PLUGIN)
 check(answer["missed"] > 0 and len(LOG.read_text().splitlines()) == answer["runs"] + 1,
@@ -94,7 +94,7 @@ check(answer["missed"] > 0 and len(LOG.read_text().splitlines()) == answer["runs
 
 # The figure needs the 4 runs of the worst point.  The replays need one run of each point, and one without the crash.
 # The example traces its own publication in two of these.
-run(scenario(CHAIN, CRASH + "[sweep]\nfailure.c.nodes = 6, 3..4, 1..3\n"), *PLUGIN)
+run(scenario(CHAIN, CRASH + "[sweep]\nfailure.c.nodes = 6, 3..4, 1..3\n", "replications = 4\nsettle = 0 s"), *PLUGIN)
 done = simulations("report", "out")
 equal((len(done), len(set(done))), (7 + 2, 7), "a report: the figure and the replays share their runs")
 page = Path("out/report.html").read_text()

@@ -67,7 +67,7 @@ says '[topology];type = mesh;n = 1k;k = 4' "mean 'overlay'" "mean 'kind'" "mean 
 says '[overlay];kind = random-regular;n = 1k;k = 4' "mean 'nodes'" "mean 'degree'"
 says '[protocol];kind = memberlist;interval = 200 ms;[overlay];nodes = 9' "mean 'gossip-interval'"
 says '[protocol];kind = flood;probability = 70 %' "mean 'forward-probability'"
-says '[zeromq out];type = pub' "mean 'zmq'" 'no process'
+says '[zeromq out];type = pub' "mean 'zmq'" "'processes' is missing"
 says "$crash;select = random;[overlay];kind = scale-free" 'use one of: at,' "mean 'barabasi-albert'"
 says "$crash;select = random;[overlay];nodes = 9;[variant r];overlay.kind = ring" 'use one of: at,'
 says "$crash;select = random;[overlay];nodes = 9;[variant c];overlay.kind = cyclon" "mean '[overlay] select'"
