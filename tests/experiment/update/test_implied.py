@@ -52,6 +52,11 @@ restore()
 os.mkdir("other")
 refuses("another file of the same name", "run", write("other/s.ini", EDITED))
 
+shutil.copytree(PLACE, "a/b/c/moved")
+ends(banyan("run", write("t.ini", EDITED), "-o", "a/b/c/moved"), 2, "another scenario file, s.ini\n",
+     "moved results name their file without a wrong directory")
+ends(banyan("run", "s.ini", "-o", "a/b/c/moved"), 0, "3 of 6 runs reused", "and still belong to it")
+
 alter(PLACE, "UPDATE meta SET value = '1.2.0' WHERE key = 'version'")
 refuses("another version", "run", write("s.ini", BASE))
 for command in "sensitivity", "tune":
