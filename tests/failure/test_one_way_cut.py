@@ -3,7 +3,7 @@
 import random
 
 from by_hand import expect, metrics, scenario
-from lab import check, end, equal, run, says, write
+from lab import banyan, check, end, equal, run, says, write
 
 CUT = "[failure f] kind = link-cut; "
 NODES = 24
@@ -90,6 +90,8 @@ def messages():
     says(2, "0->5 cuts one direction", "a node has no link to itself", "check", scenario(CUT + "links = 1->1"))
     says(2, "0->5 cuts one direction", "the arrow points to the right", "check", scenario(CUT + "links = 1<-0"))
     says(2, "use 0 to 2", "both nodes must exist", "check", scenario(CUT + "links = 0->3"))
+    shown = banyan("check", scenario(CUT + "links = all->1"))
+    check(shown.returncode == 0 and "overlap" not in shown.stdout + shown.stderr, "an arrow's ends may overlap", shown)
     says(0, "links from node 1 to node 2 are cut", "the set-up has the direction", "run",
          scenario(CUT + "links = 1->2"), "-o", "told")
     says(0, "[failure f]", "`why` finds the cut", "why", "told", "--variant", "default")

@@ -87,7 +87,7 @@ static void note_ends(const Scenario *scenario, const Keys *keys, const SetLink 
     if ((first && !first->len) || (second && !second->len))
         keys_note(keys, "links", "the %s end of a link has no node, so this link cuts nothing; use a set with nodes",
                   first && !first->len ? "first" : "second");
-    if (!first || !second)
+    if (!first || !second || link->is_one_way)
         return;
 
     g_autoptr(GArray) shared = g_array_new(FALSE, FALSE, sizeof(NodeId));
