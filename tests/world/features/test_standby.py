@@ -85,6 +85,18 @@ def protocols():
         equal(results[0], results[1], f"{name} has the same results with two threads")
 
 
+def verdicts():
+    rivals = STANDBY + crash(0, 4.5) + "[scenario] replications = 3; [variant flood]; [variant tree] " \
+                                       "overlay.kind = kary-tree; overlay.arity = 2; protocol.kind = tree"
+    alike = banyan("compare", scenario(rivals), "-j", 1).stdout
+    check("Delivery" in alike and "not ranked" not in alike and "not comparable" not in alike,
+          "rivals that skip the same publications are ranked", alike)
+    check("the source is down when publications are due" in alike, "and the answer says what is left out", alike)
+    says(0, "source was down for 3 of 20 publications", "and so does the summary", "run", scenario(rivals), "-j", 1)
+    says(0, "not ranked (cases left out)", "a longer wait for the standby leaves out more", "compare",
+         scenario(rivals + "; workload.w.takeover-after = 5 s"), "-j", 1)
+
+
 def messages():
     dies = crash(0, 4.5)
     for keys, remedy in (("standby = 1, 0", "list other nodes"),
@@ -106,6 +118,8 @@ def messages():
 
     says(0, "down for 3 s, node 2 or else 1 takes over", "the set-up names the standbys", "run",
          scenario(STANDBY + dies), "-o", "told")
+    shown = banyan("run", scenario(STANDBY + dies), "-o", "told")
+    check("random-up" not in shown.stdout + shown.stderr, "no warning advises what a standby excludes", shown)
     says(0, "node 2 took the stream over from node 0 at 7.5 s", "`why` names the takeover", "why", "told")
     says(0, "by node 2", "and the publisher", "why", "told", "--node", 3, "--publication", 9)
 
@@ -113,5 +127,6 @@ def messages():
 roles()
 measures()
 protocols()
+verdicts()
 messages()
 end()
