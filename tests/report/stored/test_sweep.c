@@ -205,7 +205,7 @@ static void describe_supplied(Samples *samples, GString *out)
     describe_texts(out, supplied_lines_of_results(samples));
 }
 
-#define VARIANTS "[scenario]; messages: 1; row b; messages: 1; row c; messages: 1"
+#define VARIANTS "[scenario]; messages: 1; row b; messages: 1; row c; messages: 1" META("fallbacks", "{}")
 #define GETS(variant, drain) "\"" #variant "\":{\"{}\":{\"scenario\":{\"drain\":" #drain ",\"settle\":\"9 s\"}}}"
 
 static void supplied_values_name_their_variants(void)
