@@ -13,6 +13,7 @@
 #include "experiment/workers/budget.h"
 #include "report/format/table.h"
 #include "report/verification.h"
+#include "scenario/defaults/defaults.h"
 #include "scenario/ini.h"
 #include "world/real/remote.h"
 #include "world/world.h"
@@ -106,19 +107,29 @@ static Plan *read_plan(const char *path, char *const *overrides, GError **error)
     return plan;
 }
 
-/* Sockets count the costs of the whole run, so the simulator must too.  Adds that setting to *overrides if necessary. */
+static void override_add(char ***overrides, const char *setting)
+{
+    guint count = g_strv_length(*overrides);
+    *overrides = g_renew(char *, *overrides, count + 2);
+    (*overrides)[count] = g_strdup(setting);
+    (*overrides)[count + 1] = NULL;
+}
+
+/* Sockets count the costs of the whole run, and send even large packets without simulated connections.  So the
+ * simulator must too.  Adds these settings to *overrides if necessary. */
 static Plan *read_comparable_plan(const char *path, char ***overrides, GError **error)
 {
     g_autoptr(Plan) plan = read_plan(path, *overrides, error);
     bool has_window = false;
-    for (guint i = 0; plan && plan->scenarios[i]; i++)
+    bool has_connections = false;
+    for (guint i = 0; plan && plan->scenarios[i]; i++) {
         has_window |= plan->scenarios[i]->settings.cost_window == COST_WINDOW_STREAM;
-    if (!has_window) return g_steal_pointer(&plan);
+        has_connections |= scenario_supplied(plan->scenarios[i], "protocol", NULL, "over") != NULL;
+    }
+    if (!has_window && !has_connections) return g_steal_pointer(&plan);
 
-    guint count = g_strv_length(*overrides);
-    *overrides = g_renew(char *, *overrides, count + 2);
-    (*overrides)[count] = g_strdup("scenario.cost-window=run");
-    (*overrides)[count + 1] = NULL;
+    if (has_window) override_add(overrides, "scenario.cost-window=run");
+    if (has_connections) override_add(overrides, "protocol.over=datagram");
     return read_plan(path, *overrides, error);
 }
 
@@ -222,7 +233,8 @@ const Command command_verify = {
     .details = "On sockets, the nodes run in several processes and exchange UDP datagrams in real time.  For TCP, add "
                "--set scenario.transport=tcp.  Only the clock and the transport differ from the simulator; all other "
                "code is the same.  If the machine delays messages too much, the table marks the measurement as "
-               "unreliable.  Both sides count the costs of the whole run (cost-window = run).\n\n"
+               "unreliable.  Both sides count the costs of the whole run (cost-window = run), and send large packets "
+               "without slow start (over = datagram).\n\n"
                "Not supported on sockets: bandwidth in [network], processing times, communication models, erasure codes, "
                "warm-up, synchronous rounds, forget-after, over = connection, node sets, measures, guarantees, and "
                "results per node or message kind.\n\n"

@@ -38,6 +38,10 @@ def like_with_like():
           "both sides count all messages of the run")
     check("cost-window" not in done.stderr, "without a warning", done)
 
+    scenario(workload="publications = 1\nsize = 50 kB")
+    banyan(*VERIFY)
+    equal(values("latency_max_ms")["simulated"], 10, "neither side has slow start for a large packet")
+
     scenario("duration = 155 ms")
     done = banyan(*VERIFY, "--set=network.latency=50 ms", "--replications=2")
     check("unfinished" in done.stdout, "a lower bound has no difference", done)
