@@ -99,6 +99,10 @@ near(detection_ms("study.ini", "--set", "network.crashed-nodes=reset"), 50 + ROU
      "a reset takes a round trip", absolute=1)
 check("by a reset" in screen("study.ini", "--set", "network.crashed-nodes=reset"), "the set-up tells of resets")
 
+CASES = "[case calm]\n[case crash]\nfailure.f.kind = crash\nfailure.f.nodes = 1"
+check("3.5 s" in screen(study(STREAM, CASES, overlay=HYPARVIEW)), "a case without failures does not hide the time")
+check("by a reset" in screen("study.ini", "--set", "network.crashed-nodes=reset"), "nor the resets")
+
 check("30 s" in screen(study(STREAM, CRASH, CONNECTED)), "a static overlay has the long timeout")
 check("notice a failure" not in screen(study(STREAM, CRASH)), "the set-up has no timeout without connections")
 check("notice a failure" not in screen(study(STREAM, overlay=HYPARVIEW)), "nor without failures")
