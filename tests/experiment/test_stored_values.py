@@ -27,6 +27,24 @@ fanout = 1
 kind = publish
 publications = 4
 """
+OVERLOAD = """[scenario]
+replications = 3
+drain = 10 s
+[network]
+latency = uniform(10 ms, 50 ms)
+upload = 1 Mbit/s
+[overlay]
+kind = kary-tree
+arity = 4
+nodes = 21
+[protocol]
+kind = tree
+[workload news]
+kind = publish
+size = 10 kB
+interval = 100 ms
+publications = 100
+"""
 CALLS = """[scenario]
 replications = 2
 duration = 60 s
@@ -104,6 +122,17 @@ def test_other_defaults():
     says(0, "30 %", "and the set-up has their values", "why", "out", "-j1")
 
 
+def test_other_drain():
+    """Makes the results of a program whose drain = auto ends an overloaded run after 10 s."""
+    run(write("s.ini", OVERLOAD), "-j1")
+    expected = ask("why", "out", "-j1")["mechanisms"]
+
+    alter("out", version="1.9.0", scenario=OVERLOAD.replace("drain = 10 s", "drain = auto"))
+    with contextlib.closing(sqlite3.connect("out/results.db")) as database, database:
+        database.execute("INSERT INTO run_length SELECT id, 19.9, 10, 19.9, 0.199, 1 FROM run")
+    equal(causes("out"), expected, "the runs of another version keep their drains, also with a remedy")
+
+
 def test_calls_that_differ():
     run(write("s.ini", CALLS), "-j1")
     alter("out", version="1.9.0")
@@ -144,6 +173,7 @@ def test_paths():
 
 test_why_of_a_release()
 test_other_defaults()
+test_other_drain()
 test_calls_that_differ()
 test_former_names()
 test_paths()

@@ -308,3 +308,8 @@ SimTime plan_known_drain(const Plan *plan, uint32_t scenario, uint32_t replicati
     const KnownDrain *known = plan->known_drains ? g_hash_table_lookup(plan->known_drains, &run) : NULL;
     return known ? known->drain : -1;
 }
+
+SimTime plan_foreign_drain(const Plan *plan, uint32_t scenario, uint32_t replication)
+{
+    return plan->stored && !plan->stored->has_same_rules ? plan_known_drain(plan, scenario, replication) : -1;
+}

@@ -50,3 +50,6 @@ void plan_remember_drain(Plan *plan, uint32_t scenario, uint32_t replication, Si
 
 /* Returns this drain; -1 if it is not known. */
 SimTime plan_known_drain(const Plan *plan, uint32_t scenario, uint32_t replication);
+
+/* Returns it only if another version has chosen it; else -1.  A new search could end that run at another time. */
+SimTime plan_foreign_drain(const Plan *plan, uint32_t scenario, uint32_t replication);
