@@ -33,6 +33,11 @@ draw late '[scenario]' 'deadline = 255 ms' '[overlay]' 'kind = chain' 'nodes = 1
 says "a deadline" '25.3 % in time' '74 too late' 'last after 990 ms'
 equals "$(ask late "SELECT reason, count(*), min(node) FROM arrival WHERE publication = 0")" 'late|74|26' "late copies are stored"
 
+# The end of the chain is down when the publication is sent, so the copy that it gets later has no latency.
+draw back 'publications = 1' '[scenario]' 'deadline = 985 ms' '[overlay]' 'kind = chain' 'nodes = 100' '[protocol]' \
+    'kind = flood' '[failure f]' 'kind = crash' 'nodes = 99' 'at = 0 s' 'recover-after = 1500 ms'
+says "a node that returns" '100 % reached' 'last after 980 ms'
+
 draw split '[overlay]' 'kind = complete' 'nodes = 80' '[protocol]' 'kind = flood' '[failure f]' 'kind = partition' 'at = 0 s'
 says "a partition" '40 behind the partition'
 equals "$(ask split 'SELECT count(*) FROM side GROUP BY side')" '40 40' "the sides are stored"

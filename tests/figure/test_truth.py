@@ -394,8 +394,11 @@ class Figure:
 
     def reaches(self, variant):
         """For each recorded publication: the numbers that may stand in its panel."""
+        was_up = ("(SELECT total(kind = 'down') = total(kind = 'up') FROM event "
+                  "WHERE event.run = p.run AND event.node = delivery.node AND time_s <= p.published_s)")
         for row in self.db.execute(
-                "SELECT publication, expected, delivered, payload_messages, max(delivered_s) - p.published_s, "
+                "SELECT publication, expected, delivered, payload_messages, "
+                f"max(delivered_s) FILTER (WHERE {was_up}) - p.published_s, "
                 "max(hops), count(node) FROM publication p LEFT JOIN delivery USING (run, workload, publication) "
                 "WHERE run = ? GROUP BY publication", (self.recorded(variant),)):
             number, expected, delivered, copies, last, hops, reached = row
