@@ -22,7 +22,7 @@ same() {
 run file.ini --set overlay.path=dot-default-label.dot \
     --set 'network.latency=link(delay, ms)' --set workload.w.source=Oslo
 has 'latency_max_ms=12$'
-topology json-networkx1-numbers.json -o x.dot; has '0 ."label"="1"' '0 -- 1;' '0 -- 2;'
+topology json-networkx1-numbers.json -o x.dot; has '1 ."label"="1"' '0 -- 1;' '1 -- 2;'
 
 printf '%s\n' 'graph [ node [ id 0 label "C:\" kind "disk" copy "D:\" ] node [ id 1 ] edge [ source 0 target 1 ] ]' > slash.gml
 topology slash.gml -o x.graphml; output+=$'\n'$(cat x.graphml); has '^nodes +2$' '>C:[\]<'
