@@ -60,7 +60,12 @@ def from_pandas():
     runs = banyan.load("r")
     points = pandas.Series([point for point, in lab.query("r")("SELECT point FROM run ORDER BY id")])
     means = runs.iloc[:, runs.columns.get_loc("replication") + 1:].astype(float).groupby([runs.variant, points]).mean()
-    return {key(*row): mean for row, mean in means.stack().dropna().items()}
+    found = {key(*row): mean for row, mean in means.stack().dropna().items()}
+
+    # A percentile of all runs does not follow from those of each run.
+    percentiles = {key(*row) for row in lab.query("r")("SELECT variant, point, metric FROM percentile")}
+    summary = {key(row.variant, row.point, row.metric): row.mean for row in banyan.load("r", "summary").itertuples()}
+    return {row: summary[row] if row in percentiles else mean for row, mean in found.items()}
 
 
 def differing(one, other):
