@@ -6,8 +6,8 @@ tree=$(cd "$(dirname "$0")/../.." && pwd)
 . "$(dirname "$0")/functions"
 
 scenario() {            # FILE OVERLAY PROTOCOL REST; \n separates lines
-    printf '%b\n' '[scenario]\nreplications = 1\n[network]\nlatency = 10 ms' "[overlay]\nnodes = 20\n$2" \
-        "[protocol]\n$3" '[workload w]\nkind = publish\npublications = 3' "${4:-}" > "$1"
+    printf '%b\n' '[scenario]\nreplications = 1\nsettle = 0 s\n[network]\nlatency = 10 ms' \
+        "[overlay]\nnodes = 20\n$2" "[protocol]\n$3" '[workload w]\nkind = publish\npublications = 3' "${4:-}" > "$1"
 }
 mesh='kind = random-regular\ndegree = 4' flood='kind = flood'
 limited() {             # OPTION LIMIT ARGUMENT...
@@ -102,7 +102,8 @@ scenario s.ini "$mesh" "$flood"
 shows 0 '' "more workers than open files" limited -n 80 run s.ini -o r --fresh --format none -j 100 --replications 120
 shows 0 'on 1 core' "the affinity counts" taskset -c "$(taskset -cp $$ | grep -oE '[0-9]+$')" "$BANYAN" check s.ini
 if full_device full; then
-    shows 1 "cannot write the trace 'full'" "a trace that is cut is an error" run --only default:0:0 --trace full
+    shows 1 'full: cannot write the file: No space left' "a trace that is cut is an error" \
+        run --only default:0:0 --trace full
 else
     outcome 0 "a trace that is cut is an error # SKIP cannot create a device"
 fi

@@ -99,7 +99,8 @@ value = 2.7272 .. 2.7273
 END
 shows 0 'answer' "a protocol and a metric from a plug-in run" "$BANYAN" run star.ini --plugin echo.so --all
 cp echo.so kept.so; echo >> echo.so
-shows 2 'changed: echo.so' "results of a changed plug-in are refused" "$BANYAN" run star.ini --plugin ./echo.so
+changed='runs reused, because an input file or plug-in has changed'
+shows 0 "0 of 2 $changed" "a changed plug-in gets new runs" "$BANYAN" run star.ini --plugin ./echo.so
 cp kept.so echo.so
 grep -q '^default,{},answer,42,' results/star/summary.csv; outcome $? "the metric of a plug-in is exported"
 shows 0 'echo +send to the neighbors only' "list prints the protocol of a plug-in" "$BANYAN" list protocols --plugin echo.so
@@ -163,7 +164,7 @@ two_variants 'replications = 1' > two.ini
 with_table() { echo "$1" > table.txt; "$BANYAN" run two.ini --plugin reader.so --set protocol.kind=reader --set protocol.table=table.txt; }
 rm -r results/two
 with_table 1 > /dev/null 2>&1
-shows 2 'changed: table.txt' "a change is noticed in a file that only the plug-in reads" with_table 2
+shows 0 "0 of 4 $changed" "a change is noticed in a file that only the plug-in reads" with_table 2
 echo 'int x;' > empty.c; build empty
 shows 2 'add the line BANYAN_PLUGIN' "a file that is not a plug-in is refused" "$BANYAN" run star.ini --plugin empty.so
 sed 's/^BANYAN_PLUGIN/extern const unsigned banyan_contract; const unsigned banyan_contract = 22;/' echo.c > old.c; build old

@@ -142,7 +142,10 @@ const Overlay *const banyan_overlays[] = { &hub, NULL };
 END
 # shellcheck disable=SC2046  # the flags are several words
 cc -shared -fPIC -I "$here/../../sim" $(pkg-config --cflags glib-2.0) own.c -o own.so
-own() { "$BANYAN" run a.ini --plugin ./own.so --fresh --format csv --set protocol.kind=own --set "nodes.new.protocol.$1"; }
+own() {
+    "$BANYAN" run a.ini --plugin ./own.so --fresh --format csv --set scenario.settle=0s --set protocol.kind=own \
+        --set "nodes.new.protocol.$1"
+}
 shows 0 'locals\[nodes.new\]"?,140,' "a plug-in gets the key that it declares for each of 20 nodes" own local=7
 shows 2 "'own' needs the same value" "its other key is refused" own shared=7
 shows 2 'hubs: a set of nodes is not supported here' "an overlay cannot name a set" \
