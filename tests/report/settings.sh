@@ -61,7 +61,8 @@ shows 0 '20 % at nodes 3 to 4 from 0 s .*0-2 nodes .*crash at 0 s' "a row withou
 "$BANYAN" run counts.ini > counts.txt 2>&1
 shows 0 '20 % at 2 nodes from 0 s 1-3 nodes freeze' "nodes that stay up are counted too" words counts.txt
 
-{ cat chain.ini; printf '%s\n' '[failure c]' 'kind = churn' 'session = exponential(2 s)' 'downtime = 2 s'; } > absent.ini
+{ cat chain.ini; printf '%s\n' '[failure c]' 'kind = churn' 'session = exponential(2 s)' 'downtime = 2 s' \
+    'spare = none'; } > absent.ini
 "$BANYAN" run absent.ini --replications 8 > absent.txt 2>&1
 shows 0 ' 10 publications of .* source was down for about [0-9] of 10' "the head counts the publications that were due" words absent.txt
 
