@@ -43,7 +43,7 @@ def all_metrics_have_their_names():
 
 def a_short_overload_is_marked():
     """Two copies of 1 MB every 200 ms are 80 Mbit/s."""
-    done = run(f"{TREE}; {STREAM}; [variant small]; [variant large]; workload.w.size = 1 MB",
+    done = run(f"{TREE}; over = datagram; {STREAM}; [variant small]; [variant large]; workload.w.size = 1 MB",
                network="latency = 10 ms; upload = 10 Mbit/s")
     equal([row[0] for row in terminal_rows(done.stdout)], ["small", "large !"], "its row has a mark")
     check("needs 80 Mbit/s" in done.stderr and "not checked" not in words(done.stdout + done.stderr),

@@ -11,7 +11,8 @@ def new_metrics(threads: int) -> None:
         text("run", write("s.ini", scenario), "-o", "out", "--fresh", "-j", 1, "--threads", threads)
         return query("out")("SELECT variant, value FROM metric JOIN run ON id = run WHERE name = ? ORDER BY id", metric)
 
-    flood = ("[scenario]\nties = by-number\ncost-window = run\nreplications = {}\n[network]\nlatency = uniform(10 ms, 40 ms)\n[overlay]\n"
+    flood = ("[scenario]\nties = by-number\ncost-window = run\nreplications = {}\n"
+             "[network]\nlatency = uniform(10 ms, 40 ms)\n[overlay]\n"
              "kind = random-regular\ndegree = 8\nnodes = 200\n[protocol]\nkind = flood\n[workload w]\nkind = publish\n")
     three = (flood.format(1) + "[variant static]\n[variant over]\nprotocol.over = connection\n[variant views]\n"
              "overlay.kind = hyparview\n")
@@ -23,7 +24,7 @@ def new_metrics(threads: int) -> None:
         equal(dict(values(scenario, "connection_share")), {"static": 0, "over": 1, "views": 1},
               f"connection_share on {threads} threads{what}")
 
-    split = flood.format(12) + "[failure f]\nkind = partition\nfraction = 40 %\nat = 3 s\n"
+    split = flood.format(12) + "[failure f]\nkind = partition\nfraction = 40 %\nspare = none\nat = 3 s\n"
     apart = [value for _, value in values(split, "failure_f_sources_apart")]
     rows = query("out")("SELECT value FROM metric WHERE name = 'delivery_ratio_during' ORDER BY run")
     during = [value for value, in rows]

@@ -8,8 +8,9 @@ from lab import HERE, banyan, check, end, equal, query, write
 PARTITION = ("[overlay] kind = star; [protocol] kind = tree; recover = yes; buffer = 8; "
              "[workload w] publications = 40; interval = 100 ms; [failure f] kind = partition; nodes = 2; ")
 MESH = ("[overlay] kind = ring; nodes = 6; [workload w] publications = 1; "
-        "[variant mesh] protocol.kind = gossipsub; [variant mine] protocol.kind = hold; ")
-PLUGIN = "--plugin", f"{HERE}/claims/held.py"
+        "[variant mesh] protocol.kind = gossipsub; [variant mine] protocol.kind = flood; ")
+CALLS = ("scenario.duration = 80 s; process.p.node = 0; process.q.node = 1; rpc.r.server = q; "
+         "rpc-client.c.processes = p; rpc-client.c.rpc = r; ")
 
 
 def screen(keys, *options, command="run"):
@@ -150,13 +151,16 @@ def short_announcements():
 
 def settling_time():
     for command in "run", "compare":
-        shown = screen(MESH, *PLUGIN, command=command)
+        shown = screen(MESH + CALLS, command=command)
         check(re.search(r'"mine", no variant has a settling time.*"mesh".*settle = 60 s', shown), f"{command} names it",
               shown)
 
     for what, keys in (("a written settle", "[scenario] settle = 60 s"), ("a late stream", "[workload w] start = 60 s"),
                        ("a flood", "[variant mesh] protocol.kind = flood")):
-        check("settling time" not in screen(MESH + keys, *PLUGIN), f"{what} gets no note")
+        check("settling time" not in screen(MESH + CALLS + keys), f"{what} gets no note")
+
+    with_plugin = screen(MESH + "protocol.kind = hold", "--plugin", f"{HERE}/claims/held.py")
+    check("settling time" not in with_plugin, "nor does a plug-in, which settles too", with_plugin)
 
 
 def network_keys():
