@@ -77,6 +77,8 @@ RECIPES = [
     ("a rack", [0, 1, 3], "[network] sites = 4", lambda m: m["failure_NAME_nodes"] in (49, 50)),
     ("a rack", [0, 1, 4], "", lambda m: m["failure_NAME_nodes"] in (9, 10)),
     ("two sites", [0, 1], "[network] sites = 3", lambda m: m["dropped_link_cut"] > 0),
+    ("not heard", [0, 1], TWO_TREES + "[workload news] source = 1", lambda m: m["dropped_link_cut"] == 10),
+    ("not heard", [0, 1], TWO_TREES, lambda m: m["delivery_ratio"] == 1),
     ("failed links", [0, 1], "", lambda m: m["dropped_link_cut"] > 0),
     ("failed links", [0, 2, 3, 4], LONGER + TWO_TREES, lambda m: m["dropped_link_cut"] == 2 * 20),
     ("stalls", [0, 1, 2, 3], "", lambda m: m["delivery_ratio"] == 1 and m["latency_max_ms"] > 4000),
