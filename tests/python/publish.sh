@@ -71,7 +71,7 @@ def publish(self, p):
 def receive(self, sender, message):
     self.deliver(message[1])
 END
-shows 0 ',bytes,7,' "sent at once, inside data" ring
+shows 0 ',bytes,7,' "sent at once, inside data" ring --set scenario.settle=0s
 
 answers 'banyan.Publication()'
 shows 2 'call self.new_publication\(\)' "the class gives advice" ring

@@ -69,7 +69,7 @@ rows = run(*sending("['hello']", """class Links(banyan.Overlay):
         self.send(1 - self.id, ("join",))
     def receive(self, sender, message):
         self.link(sender)
-"""), *RECORD, "--set=overlay.kind=links")
+"""), *RECORD, "--set=overlay.kind=links", "--set=scenario.settle=0s")
 equal(sorted(rows("SELECT layer, kind, messages FROM traffic")), [("overlay", "join", 2), ("protocol", "hello", 1)],
       "an overlay has its own names")
 
