@@ -47,10 +47,11 @@ graph topology.yaml --set 'network.latency=link(latency-ms)' --set overlay.weigh
 has 'c_weight_share=0.833333$'
 
 write g.edges '0 1\n1 2\n2 3\n4 5'
-largest() { graph g.edges --set overlay.disconnected=largest --set "$1"; }
+largest() { graph g.edges --set overlay.disconnected=largest --set overlay.numbers=position --set "$1"; }
 largest nodes.x.members=4..5; has 'warning: .*nodes x' 'only the nodes 0 to 3'
 largest group.g.members=2..4; has 'warning: .*group g' 'only the nodes 0 to 3'
 largest nodes.x.members=2..3; has '!only the nodes'
+graph g.edges --set overlay.disconnected=largest --set nodes.x.members=4..5; has 'status 2' 'unknown node 5'
 for key in nodes.x group.g; do run base.ini --set $key.members=4294967297; has 'status 2' '4294967297' '!4294967295'; done
 
 write g.yaml 'x: &l {ms: 5, latency: 3}\nnodes:\n  a: {peers: {b: {latency: 7, <<: *l}}}\n  b: {peers: {c: *l}}'
