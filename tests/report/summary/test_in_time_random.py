@@ -45,10 +45,13 @@ def mean_shares(rows: Callable, variant: str, until: float, limits: list[float])
 def single_deliveries(what: str, failure: str, until: float) -> None:
     rows = run(scenario(MESH + FAMILIES + failure), "-j", 1)
     table = ask("compare", "out")["in_time"]
+
+    # The times of the bucket that holds a limit are taken as evenly spread, so the error can have either sign.
+    bucket_starts = [limit / (1 + BUCKET_WIDTH) for limit in table["limits_ms"]]
     bucket_ends = [limit * (1 + BUCKET_WIDTH) for limit in table["limits_ms"]]
 
     for row in table["rows"]:
-        lows = mean_shares(rows, row["variant"], until, table["limits_ms"])
+        lows = mean_shares(rows, row["variant"], until, bucket_starts)
         highs = mean_shares(rows, row["variant"], until, bucket_ends)
         cells = list(zip(lows, row["shares"], highs))
         check(cells and all(low - ROUNDING <= share <= high + ROUNDING for low, share, high in cells),
