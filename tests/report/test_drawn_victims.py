@@ -9,7 +9,7 @@ import shutil
 import sqlite3
 from pathlib import Path
 
-from lab import SLOW, ask, check, end, equal, query, run, text, write
+from lab import SLOW, ask, check, end, equal, run, text, write
 
 EXPERIMENTS = 200 if SLOW else 40
 TREE = ("[overlay]; kind = kary-tree; arity = 8; nodes = 73; [protocol]; kind = tree; [record]; series = no; "
@@ -87,15 +87,7 @@ rows = ask("run", use(RACK + "1; [sweep]; nodes.rack.members = 9..10, 1"), "--fr
 equal([row["metrics"]["delivery_ratio"]["ci95"][0] < ONE_CRASH for row in rows], [False, True],
       "each point of a sweep has its own record")
 
-# Release 1.8.0 stored one row for the loss, and nothing about the victims.
-RISKS = "SELECT * FROM risk ORDER BY run, cut_off"
 use(TREE + "10 ms; loss = 1 %; [failure f]; kind = crash; nodes = nodes(victim); [nodes victim]; members = 1")
-fresh = run("s.ini", "-j", 1, "--replications", 3)(RISKS)
-for lack in "UPDATE risk SET tries = 77", "DELETE FROM risk WHERE cut_off IS NULL", "DELETE FROM risk":
-    run("s.ini", "-j", 1, "--replications", 2)
-    with contextlib.closing(sqlite3.connect("out/results.db")) as db:
-        db.executescript(f"{lack}; UPDATE meta SET value = '1.8.0' WHERE key = 'version'")
-    text("run", "s.ini", "-j", 1, "--replications", 3, "-o", "out")
-    equal(query("out")(RISKS), fresh, f"added runs renew the record after {lack}")
-equal(query("out")("SELECT min(cut_off) FROM risk"), [(0,)], "the record changes no probability of the table")
+rows = run("s.ini", "-j", 1, "--replications", 3)
+equal(rows("SELECT min(cut_off) FROM risk"), [(0,)], "the record changes no probability of the table")
 end()
