@@ -73,8 +73,11 @@ db.close()
 equal(ask("sensitivity", idle, "-o", "idle"), answer, "a resumed search gives the same answer")
 equal((query("idle")(RUNS)[:20], len(query("idle")(RUNS))), (stored[:20], len(stored)), "and adds the missing runs")
 equal(ask("sensitivity", idle, "-o", "one", "-j", 1), answer, "one worker gives the same answer")
-check(banyan("sensitivity", idle, "-o", "idle", "--set", "overlay.nodes=7").returncode != 0,
-      "the runs of another scenario are not used")
+ask("sensitivity", idle, "-o", "one", "--set", "overlay.nodes=7")
+ask("sensitivity", idle, "-o", "seven", "--set", "overlay.nodes=7")
+VALUES = "SELECT name, value FROM changed_metric WHERE name NOT IN ('wall_s', 'events_per_s') ORDER BY 1, 2"
+check(query("one")(VALUES) == query("seven")(VALUES) != query("one/earlier/1")(VALUES) == query("idle")(VALUES),
+      "the runs of another scenario are not used, and move to earlier/")
 
 with sqlite3.connect("idle/results.db") as db:
     db.execute("UPDATE metric SET value = 60 WHERE name = 'wall_s'")

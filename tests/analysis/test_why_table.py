@@ -8,7 +8,7 @@ from lab import HERE, NETWORK, ask, check, end, equal, run, says, text, write
 
 CRASH = "[failure c]\nkind = crash\nfraction = 25 %\nat = 2 s\n"
 RIDERS = "[failure r]\nkind = free-rider\nfraction = 30 %\nspare = source\n"
-SPLIT = "[failure p]\nkind = partition\nfraction = 30 %\nat = 2 s\nuntil = 4 s\n"
+SPLIT = "[failure p]\nkind = partition\nfraction = 30 %\nspare = none\nat = 2 s\nuntil = 4 s\n"
 TREE = "kary-tree\narity = 3"
 MESH = "random-regular\ndegree = 3"
 REPAIRED = "tree\nrepair = grandparent"
@@ -143,7 +143,8 @@ def advice() -> None:
     follow("repairing", ["shorten timeout", recover], scenario(TREE, REPAIRED, CRASH.replace("2 s", "12 s")))
     follow("repairing", ["shorten timeout", recover], scenario(TREE, REPAIRED, CRASH))
     follow("repairing", [recover, degree], scenario(MESH, "tree\nrepair = neighbor", CRASH))
-    follow("repairing", ["shorten timeout", "shorten heartbeat"], scenario("pastry", "scribe", CRASH))
+    follow("repairing", ["shorten timeout", "shorten heartbeat"],
+           scenario("pastry", "scribe", CRASH, "crashed-nodes = reset\nconnection-timeout = 30 s"))
     follow("never_sent", ["set repair = neighbor", degree], scenario("random-regular\ndegree = 6", "tree", CRASH))
     follow("never_sent", ["raise fanout"], scenario("complete", "gossip\nfanout = 2"))
     follow("never_sent", ["raise k"], scenario("complete", "rumour\nk = 1"))

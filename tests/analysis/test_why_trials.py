@@ -51,7 +51,8 @@ file = scenario(VARYING + "loss = 1 %", "kary-tree\nnodes = 200\narity = 3", *RE
                 failure("crashes", "crash", "fraction = 20 %\nat = 1 s\nspare = source"))
 equal((ask("why", file)["causes"], misses(file, "network.loss=0")), ({"loss": misses(file)}, 0),
       "crashes that were repaired are not blamed for loss")
-says(0, "the network lost it between nodes", "not in the example either", "why", file)
+says(0, "the network lost it between nodes", "not in the example either", "why", file,
+     "--set=scenario.settle=0 s")
 
 file = scenario("latency = 10 ms", "kary-tree\nnodes = 40\narity = 3", *REPAIRED,
                 failure("old", "crash", "nodes = 1\nat = 1 s") +
@@ -75,7 +76,7 @@ with open("out/report.html", encoding="utf-8") as page:
 check("13 was cut" in html and "node 1 was down" not in html, "the report page gives the same reason")
 
 file = scenario("latency = 10 ms\nconnection-timeout = 3 s", "star\nnodes = 41", "flood\nover = connection",
-                "publications = 1\nstart = 1 s", failure("split", "partition", "fraction = 50 %") +
+                "publications = 1\nstart = 1 s", failure("split", "partition", "fraction = 50 %\nspare = none") +
                 failure("noise", "loss", "loss = 50 %"))
 got = ask("why", file)
 check(got["causes"]["partition"] == table(got)["failure.split"][2] > 15 and got["disturbances"][0]["indirect"] == 0,
