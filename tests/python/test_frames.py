@@ -2,6 +2,7 @@
 """The package: graphs, parameters, types of keys, stored plug-ins, and the columns of nodes."""
 import contextlib
 import io
+import json
 import os
 import pathlib
 import random
@@ -318,6 +319,14 @@ for name, fewer in ("written", {"scenario.replications": 20}), ("auto", AUTO):
     equal((len(runs), banyan.load(name, "series")["run"].nunique(), summary["n"].max(),
            "20 of the 25" in notes.getvalue()), (20, 25, 20, True),
           f"run() omits further stored runs, and load() only in the summary, with a note: {name}")
+
+TAIL = {"network.latency": "uniform(10 ms, 100 ms)", "scenario.replications": 8, "scenario.answer": "percentile(90 %)"}
+summary = banyan.run(CHAIN, set=TAIL, output="tail", table="summary").set_index("metric")
+stored = lab.query("tail")("SELECT mean FROM summary WHERE metric = 'latency_p90_ms'")[0][0]
+written = json.loads(pathlib.Path("tail/summary.json").read_text())["variants"][0]["metrics"]["latency_p90_ms"]["mean"]
+equal([*summary.loc[["latency_p90_ms", "percentile(90 %)"], "mean"], written], [stored] * 3,
+      "the summary has the pooled percentile of SQL and JSON")
+check(abs(banyan.load("tail")["latency_p90_ms"].mean() - stored) > 1, "and the runs keep their own")
 
 with tarfile.open(backend.build_sdist(".")) as archive:
     archive.extractall("source")
