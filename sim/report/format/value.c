@@ -149,13 +149,20 @@ static bool has_interval(const Estimate *estimate)
     return estimate->count > 1 && isfinite(estimate->high - estimate->low);
 }
 
+/* `noise` is in the unit of `scale`, like the ends.  A pooled percentile can have equal ends although its runs differ. */
+static bool has_equal_runs(const Estimate *estimate, Scale scale, double noise)
+{
+    bool runs_differ = (estimate->most - estimate->least) * scale.factor > noise;
+    return estimate->high - estimate->low <= noise && !runs_differ;
+}
+
 static char *interval_text(const Estimate *mean, Scale scale)
 {
     if (mean->exact)
         return g_strdup(INTERVAL_EXACT);
     if (!has_interval(mean))
         return NULL;
-    if (mean->high - mean->low <= EQUAL_RUNS * fabs(mean->value))
+    if (has_equal_runs(mean, scale, EQUAL_RUNS * fabs(mean->value)))
         return g_strdup(INTERVAL_EQUAL_RUNS);
 
     /* Student's interval can reach below 0, although no time or count does. */
@@ -186,7 +193,7 @@ CellText value_difference(const Estimate *difference, double value, double base,
     double noise = EQUAL_RUNS * fmax(fabs(value), fabs(base)) * scale.factor;
     int places = MAX(places_of(value * scale.factor, scale), places_of(base * scale.factor, scale));
 
-    if (!has_interval(&change) || change.high - change.low <= noise) {
+    if (!has_interval(&change) || has_equal_runs(&change, scale, noise)) {
         places = fabs(change.value) <= noise ? 0 : places_to_show(change.value, places, ROUND_NEAREST);
         return (CellText){ .value = number_text(change.value, places, ROUND_NEAREST, "+"),
                            .mark = "",

@@ -337,11 +337,26 @@ static double interval_end(const PooledTimes *pool, double level, double confide
     return pooled_times_quantile(pool, reached);
 }
 
+/* True if the time is in the last bucket, and only one run has reached that.  Another run may well be slower. */
+static bool is_record(const PooledTimes *pool, double time)
+{
+    uint32_t last = bin_at(pool, pool->bins->len - 1)->bucket;
+    guint runs = 0;
+    for (guint r = 0; r < pool->run_count; r++)
+        runs += run_times_count(pool->runs[r]) > count_before(pool->runs[r], last);
+    return runs == 1 && bucket_of(time) >= last;
+}
+
 void pooled_times_estimate(const PooledTimes *pool, double level, double confidence, Estimate *estimate)
 {
+    double reach_of_runs = estimate_half_width(estimate);
     estimate->value = pooled_times_quantile(pool, level);
     estimate->low = interval_end(pool, level, confidence, false);
     estimate->high = interval_end(pool, level, confidence, true);
+
+    /* The shares know no time above the longest one, so they cannot place the end there. */
+    if (pool->bins->len && is_record(pool, estimate->high))
+        estimate->high = fmax(estimate->high, estimate->value + reach_of_runs);
 }
 
 double *pooled_times_contributions(const PooledTimes *pool, const Estimate *estimate, double confidence)

@@ -46,7 +46,7 @@ double pooled_times_quantile(const PooledTimes *pool, double level);
 /* The number of the arrivals of one of the runs that take at most `limit`. */
 double pooled_times_within(const PooledTimes *pool, const RunTimes *run, double limit);
 
-/* Sets the value and the confidence interval of `estimate` to those of a pooled percentile. */
+/* `estimate` is the mean of the runs' own percentiles.  Gives it the value and the interval of the pooled one. */
 void pooled_times_estimate(const PooledTimes *pool, double level, double confidence, Estimate *estimate);
 
 /* Returns a value for each run, such that their mean and Student's interval have the value and the width of `estimate`.

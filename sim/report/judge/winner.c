@@ -179,7 +179,8 @@ static Decision decide(const Samples *samples, Finding finding)
     if (obstacle == OBSTACLE_NONE ? finding_excludes_zero(&finding) : finding_is_significant(&finding))
         return decide_lead(samples, &finding, obstacle);
 
-    bool is_tie = finding.paired.difference.value == 0 && estimate_is_constant(&finding.paired.difference);
+    const Estimate *difference = &finding.paired.difference;
+    bool is_tie = difference->value == 0 && (estimate_is_constant(difference) || difference->low == difference->high);
     return (Decision){ .winner = is_tie ? WINNER_NEITHER : WINNER_UNCLEAR, .obstacle = obstacle };
 }
 

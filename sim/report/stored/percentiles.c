@@ -62,7 +62,7 @@ static double linearize(const Samples *samples, RowId row, const char *metric, G
     if (runs_agree(runs))
         return g_array_index(runs, Sample, 0).value;
 
-    Estimate estimate = { 0 };
+    Estimate estimate = runs_estimate(metric, runs, false, NULL, confidence);
     g_autoptr(PooledTimes) pool = times_pool(times_of_row(samples, row, metric), runs);
     pooled_times_estimate(pool, percentile_level(measure_find(metric)), confidence, &estimate);
 
@@ -113,6 +113,12 @@ Paired percentile_subtract(const Samples *samples, RowPair rows, const char *met
     double other_time = linearize(samples, rows.base, metric, other, confidence);
     Paired paired = row_pair_subtract(samples, rows, metric, own, other, false);
     paired.difference.value = own_time - other_time;
+
+    /* Where latencies are constant, an interval can have no width although the runs differ. */
+    if (estimate_is_constant(&paired.difference)) {
+        paired.difference.least = of_runs.difference.least;
+        paired.difference.most = of_runs.difference.most;
+    }
 
     double earlier = fmin(own_time, other_time);
     g_autoptr(GArray) own_shares = shares_of_arrivals(times_of_row(samples, rows.other, metric), runs, earlier);
