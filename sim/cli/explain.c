@@ -23,7 +23,7 @@ typedef struct {
     const char *section;        /* "overlay" if the argument is "overlay.degree"; NULL: any section */
     const char *key;
     unsigned found;             /* number of descriptions printed */
-    unsigned keys;              /* how many of them describe a key, or a word of the glossary */
+    unsigned keys;              /* how many of them describe a key or a common word, which more may contain */
     GPtrArray *names;           /* all known names, to suggest a similar one */
 } Search;
 
@@ -245,6 +245,22 @@ static void search_metrics(Search *search)
     }
 }
 
+/* These take an argument, so no table has them. */
+static void search_time_metrics(Search *search)
+{
+    static const struct {
+        const char *function, *example;
+    } forms[] = { { "percentile", "percentile(99.9 %)" }, { "within", "within(500 ms)" } };
+
+    for (size_t i = 0; i < G_N_ELEMENTS(forms); i++) {
+        if (!is_wanted(search, forms[i].function))
+            continue;
+
+        print_metric(search, metric_find(forms[i].example), NULL);
+        search->keys++;
+    }
+}
+
 static void search_models(Search *search)
 {
     for (guint i = 0; models[i]; i++) {
@@ -357,6 +373,7 @@ static bool run(char **arguments, GError **error)
     search_sections(&search);
     for (const Category *category = categories; category->name; category++) search_category(&search, category);
     search_metrics(&search);
+    search_time_metrics(&search);
     search_models(&search);
     search_values(&search, distribution_forms, "distribution", strcmp(name, "distribution") == 0);
     search_values(&search, node_set_forms, "set of nodes", strcmp(name, "nodes") == 0);

@@ -4,7 +4,7 @@ import gzip
 import os
 from pathlib import Path
 
-from lab import HERE, ask, check, end, equal, query, text
+from lab import HERE, ask, check, end, equal, query, says, text
 
 POOLED = """SELECT low, high FROM (
             SELECT low, high, sum(sum(count)) OVER (ORDER BY low) AS up_to, sum(sum(count)) OVER () AS every
@@ -32,4 +32,5 @@ for release in "0.2.0", "1.9.0":
     equal(query(f"new-{release}-calls")(of_calls), stored, f"{release}: it stays the mean")
 
 check(ask("compare", "1.9.0-sweep", "--metric", "within(1 s)")["comparisons"], "within() needs no conversion")
+says(0, "repeat the runs with --update", "calls without a histogram", "compare", "0.2.0-calls", "--metric", "within(1 s)")
 end()

@@ -42,12 +42,15 @@ def check_times(study, times, part="", stored=(("latency_p50_ms", 50), ("latency
 
 # ---- each study has parts, and the deliveries that belong to them
 
+write("classes.csv", "nodes 0..12, unlimited, unlimited, fast\n100 %, 1 Mbit/s, 1 Mbit/s, slow\n")
 STUDIES = {
     "a tree that recovers": (UNIFORM + REPAIRED + NEWS + CRASH, {"": "1"}),
     "a tree that loses": (UNIFORM + TREE + NEWS + CRASH, {"": "1", "[workload.news]": "1"}),
     "a long tail": ("[network]\nlatency = lognormal(30 ms, 1)\n" + TREE + NEWS, {"": "1"}),
     "constant latencies": ("[network]\nlatency = 33 ms\nloss = 20 %\n" + MESH + NEWS, {"": "1"}),
     "narrow latencies": ("[network]\nlatency = 50 ms\njitter = uniform(0 ms, 4 ms)\n" + TREE + NEWS, {"": "1"}),
+    "two classes": (UNIFORM + "classes = classes.csv\n" + TREE + NEWS,
+                    {"[class.fast]": "node < 13", "[class.slow]": "node >= 13"}),
     "a set": (UNIFORM + TREE + NEWS + "[nodes far]\nmembers = 40..120\n", {"[nodes.far]": "node >= 40"}),
     "two workloads and a group": (
         UNIFORM + "upload = 10 Mbit/s\n" + MESH + NEWS + "[group few]\nmembers = 1..30\n"
@@ -98,6 +101,11 @@ for study, clients in ("one client", {"a": 20}), ("two clients", {"a": 20, "b": 
     near(metrics("within(80 ms)")["within(80 ms)"]["mean"], sum(time <= 80 for _, time in calls) / len(calls),
          f"{study}: within(80 ms)", absolute=0.005)
 
+says(0, "as: completed within 80 ms", "the part of a sender is about calls", "run", "s.ini", "-o", "out",
+     "--metric", "within(80 ms)[as]")
+says(2, "name a part that the runs have", "an unknown part", "run", "s.ini", "-o", "out", "--metric", "within(1 s)[x]")
+says(0, "within(500 ms), a metric", "explain knows them", "explain", "within(1 s)")
+
 # ---- one value everywhere
 
 rows = run(scenario(STUDIES["unequal runs"][0] + "[variant a]\n[variant b]\noverlay.arity = 4\n"), "-j", 1)
@@ -107,7 +115,7 @@ check(abs(rows(f"SELECT avg(value) FROM outcome WHERE {own}")[0][0] - value) > 2
 equal(rows(f"SELECT mean, pooled FROM summary WHERE {own}"), [(value, value)], "SQL")
 with open("out/summary.csv", newline="", encoding="utf-8") as file:
     row = next(row for row in csv.DictReader(file) if row["metric"] == "latency_p99_ms")
-equal((float(row["mean"]), float(row["pooled"])), (value, value), "CSV, which Python reads")
+equal((float(row["mean"]), float(row["pooled"])), (value, value), "CSV")
 equal(metrics("percentile(99 %)")["percentile(99 %)"]["mean"], value, "percentile(99 %)")
 equal(ask("compare", "out")["times"]["rows"][0]["time_to_99_ms"], value, "the time of compare")
 equal(ask("compare", "out", "--metric", "latency_p99_ms")["comparisons"][0]["mean_against"], value, "its difference")
@@ -133,6 +141,25 @@ for runs in 1, 3:
 for op, limit, status in ("le", "66.6674 ms", 0), ("lt", "66.6674 ms", 3), ("le", "66.667 ms", 3):
     done = banyan("run", scenario(SEVEN + GOAL.format("latency_p99_ms", op, limit), runs=1), "-o", "goal", "--fresh")
     equal(done.returncode, status, f"an exact p99 {op} {limit}")
+
+# ---- intervals at the longest time, and where latencies are constant
+
+TWINS = "".join(f"[variant {name}]\nfailure.{name}.kind = crash\nfailure.{name}.fraction = 10 %\n" for name in "ab")
+different = 0
+for seed in range(5):
+    run(scenario(UNIFORM + MESH + "[workload news]\nkind = publish\npublications = 1\n" + TWINS, f"seed = {seed}\n", 10))
+    different += ask("compare", "out", "--metric", "percentile(100 %)")["comparisons"][0]["p"] < 0.05
+check(different <= 1, f"the longest times of twins differ significantly in {different} of 5 experiments")
+
+longest = metrics("percentile(100 %)")["percentile(100 %)"]
+check(longest["ci95"][1] > 1.02 * longest["mean"], "another run may be slower than all so far", str(longest))
+
+HOPS = ("[network]\nlatency = 33 ms\nloss = 5 %\n" + MESH.replace("100", "50") + "[workload news]\nkind = publish\n"
+        "publications = 2\n[variant a]\n[variant b]\noverlay.degree = 6\n")
+rows = run(scenario(HOPS, runs=30), "-j", 1)
+check(rows(f"SELECT min < max FROM summary WHERE {own}")[0][0], "the runs have different numbers of hops")
+says(0, "165 to 165", "so they are not called the same", "run", "s.ini", "-o", "out", "--metric", "latency_p99_ms")
+says(0, "−33 to −33", "nor are their differences", "compare", "out", "--metric", "latency_p99_ms")
 
 # ---- a goal counts misses
 

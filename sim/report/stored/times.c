@@ -285,7 +285,11 @@ void times_add_metric(Samples *samples, const char *name)
     if (!has_cases(samples, percentile) || !times_are_stored(samples, percentile))
         return;
 
+    /* Headings and file names of a part use the label of the whole. */
+    g_autofree char *whole = measure_base(name);
+    time_metric_bind(whole, !has_cases(samples, "latency_p50_ms"));
     time_metric_bind(name, is_of_work);
+
     double level = percentile_level(measure_find(name));
     for (guint i = 0; i < row_count(samples); i++) {
         RowId row = { i / samples->points->len, i % samples->points->len };

@@ -11,6 +11,7 @@
 #include "report/stored/settings.h"
 #include "scenario/ini.h"
 #include "scenario/metrics.h"
+#include "scenario/own/time_metrics.h"
 
 /* The first cause that applies is the reason. */
 typedef enum { LACKS_SECTION, LACKS_PROTOCOL, LACKS_WORKLOAD, LACKS_RELEASE, LACKS_SETTING } Lack;
@@ -42,7 +43,8 @@ static Lack lack_of(const Samples *samples, guint variant, guint point, const ch
     if (is_of_other_protocols(settings, base))
         return LACKS_PROTOCOL;
 
-    bool is_of_publications = !declares_needs && measure_is_built_in(base) && !model_owns_metric(metric);
+    bool may_be_of_work = model_owns_metric(metric) || time_metric_find(metric);
+    bool is_of_publications = !declares_needs && measure_is_built_in(base) && !may_be_of_work;
     if (is_of_publications && !ini_has_kind(settings, "workload"))
         return LACKS_WORKLOAD;
     return results_predate(samples, BANYAN_VERSION) ? LACKS_RELEASE : LACKS_SETTING;

@@ -164,7 +164,7 @@ bool histogram_has_times(const char *name)
 const char *time_metric_hint(const char *word)
 {
     if (time_metric_of(word))
-        return NULL;
+        return strchr(word, '[') ? "; name a part that the runs have, such as [nodes.NAME] or [workload.NAME]" : NULL;
     if (g_str_has_prefix(word, PERCENTILE "("))
         return "; write a share above 0 and up to 100 %, as in " PERCENTILE "(99.9 %)";
     return g_str_has_prefix(word, WITHIN "(") ? "; write a time with its unit, as in " WITHIN "(500 ms)" : NULL;
