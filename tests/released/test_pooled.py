@@ -32,5 +32,6 @@ for release in "0.2.0", "1.9.0":
     equal(query(f"new-{release}-calls")(of_calls), stored, f"{release}: it stays the mean")
 
 check(ask("compare", "1.9.0-sweep", "--metric", "within(1 s)")["comparisons"], "within() needs no conversion")
-says(0, "repeat the runs with --update", "calls without a histogram", "compare", "0.2.0-calls", "--metric", "within(1 s)")
+says(0, "repeat the runs with --update", "calls without a histogram", "compare", "0.2.0-calls",
+     "--metric", "within(1 s)")
 end()

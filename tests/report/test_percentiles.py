@@ -147,7 +147,8 @@ for op, limit, status in ("le", "66.6674 ms", 0), ("lt", "66.6674 ms", 3), ("le"
 TWINS = "".join(f"[variant {name}]\nfailure.{name}.kind = crash\nfailure.{name}.fraction = 10 %\n" for name in "ab")
 different = 0
 for seed in range(5):
-    run(scenario(UNIFORM + MESH + "[workload news]\nkind = publish\npublications = 1\n" + TWINS, f"seed = {seed}\n", 10))
+    body = UNIFORM + MESH + "[workload news]\nkind = publish\npublications = 1\n" + TWINS
+    run(scenario(body, f"seed = {seed}\n", 10), "-j", 1)
     different += ask("compare", "out", "--metric", "percentile(100 %)")["comparisons"][0]["p"] < 0.05
 check(different <= 1, f"the longest times of twins differ significantly in {different} of 5 experiments")
 

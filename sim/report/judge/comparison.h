@@ -41,6 +41,9 @@ Finding comparison_finding(DifferenceKind kind, const Samples *samples, guint va
 /* The same for any two rows. */
 Finding finding_of_rows(DifferenceKind kind, const Samples *samples, RowPair rows, guint metric);
 
+/* True for a time if the runs of a row may lack the move of a client to another server.  Then no test is valid. */
+bool comparison_may_lack_move(const Samples *samples, RowPair rows, const char *metric);
+
 /* Tests any difference of two rows in the same way.  The finding lacks their values. */
 Finding finding_of_difference(const Samples *samples, RowPair rows, const char *metric, Paired paired);
 

@@ -53,7 +53,15 @@ bool goal_is_proven(const Expect *goal, const Estimate *estimate, bool is_determ
 /* ---- stored results ---- */
 
 /* Why a row meets an expectation without proving it.  The note prefers the later reasons. */
-typedef enum { DOUBT_NONE, DOUBT_SLOW_RUN, DOUBT_CHANCE, DOUBT_EQUAL_PAIRS, DOUBT_PENDING, DOUBT_BOUND } DoubtKind;
+typedef enum {
+    DOUBT_NONE,
+    DOUBT_SLOW_RUN,
+    DOUBT_CHANCE,
+    DOUBT_MOVE,
+    DOUBT_EQUAL_PAIRS,
+    DOUBT_PENDING,
+    DOUBT_BOUND
+} DoubtKind;
 
 typedef struct {
     DoubtKind kind;
@@ -70,10 +78,12 @@ static bool is_deterministic(const Expect *expect, const Samples *samples, RowId
 /* A difference holds only with its whole interval.  But that of equal differences has no width, however few they are. */
 static DoubtKind doubt_of_difference(const Expect *expect, const Samples *samples, RowId row)
 {
+    guint against = (guint)samples_find(samples->variants, expect->against);
+    if (comparison_may_lack_move(samples, (RowPair){ row, { against, row.point } }, expect->metric))
+        return DOUBT_MOVE;
     if (!is_delivery_ratio(expect->metric) || expectation_holds(expect, 0))
         return DOUBT_NONE;
 
-    guint against = (guint)samples_find(samples->variants, expect->against);
     guint metric = (guint)samples_find(samples->metrics, expect->metric);
     Finding finding = comparison_finding(DIFFERENCE_REPORTED, samples, row.variant, against, row.point, metric);
     if (finding.is_void)
@@ -197,7 +207,7 @@ static Doubt gravest_doubt(const Expect *expect, const Plan *plan, const Samples
 
 static bool runs_can_remove(const Doubt *doubt)
 {
-    return doubt->kind == DOUBT_CHANCE || doubt->kind == DOUBT_SLOW_RUN || doubt->kind == DOUBT_EQUAL_PAIRS;
+    return doubt->kind != DOUBT_NONE && doubt->kind != DOUBT_PENDING && doubt->kind != DOUBT_BOUND;
 }
 
 void proof_judge(const Plan *plan, Samples *samples, GArray *verdicts)
@@ -243,7 +253,7 @@ static char *reason_text(const Expect *expect, const Doubt *doubt)
         return g_strdup("a rare run can be far slower than the interval shows");
     if (observed->count < 2)
         return g_strdup("a single run gives no proof");
-    if (isnan(observed->low))
+    if (doubt->kind == DOUBT_MOVE || isnan(observed->low))
         return g_strdup("so few runs may lack the timeout that moves a client to another server");
     if (doubt->runs_needed > 0)
         return delivery_support_text(observed, goal->value, 0);

@@ -62,6 +62,13 @@ def pick_first():
     said = banyan("run", study(rare, goal), "-o", "out", "--fresh", "-j", 1).stderr
     check("not proven" in said and "another server" in said, "the note on a goal says why", said)
 
+    rival = "; [variant far]; network.latency = 11 ms"
+    lead = "[expect e]; metric = completion_mean_ms; of = v; against = far; op = lt; value = 0 ms; "
+    said = banyan("run", study(rare + rival, lead), "-o", "out", "--fresh", "-j", 1).stderr
+    check("not proven" in said and "another server" in said, "nor is a lead proven", said)
+    row, = csv.DictReader(text("compare", "out", "--format=csv", "--metric", "completion_mean_ms").splitlines())
+    check((row["significant"], row["ci_low"]) == ("unknown", ""), "or called significant", row)
+
 
 trials()
 coverage()
