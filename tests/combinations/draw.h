@@ -231,6 +231,7 @@ static inline void draw_latency(Draft *draft, const Variant *network)
 static inline bool draw_core(Draft *draft, const Variant *overlay, const Variant *protocol)
 {
     draft_set(draft, "scenario.duration=12 s");
+    draft_set(draft, "scenario.settle=0 s"); /* minutes of it would cost far more than the run */
     draft_set(draft, "network.latency=%s", chance(draft, 0.2) ? "20 ms" : "uniform(5 ms, 60 ms)");
     draft_set(draft, "workload.w.kind=publish");
     draft_set(draft, "workload.w.start=%u s", below(draft, 4));

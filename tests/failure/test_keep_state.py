@@ -14,6 +14,7 @@ replications = 1
 duration = 30 s
 [network]
 latency = 10 ms
+crashed-nodes = reset
 [overlay]
 kind = chain
 nodes = 3

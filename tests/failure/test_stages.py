@@ -91,7 +91,8 @@ for limit in "upload = 1 Gbit/s", "upload = 1 Gbit/s; sharing = equal", "send-pr
 for wait in DELAYER, "[network] send-processing = 700 ms":
     expect("a copy from the warm-up that finds its connection closed is not subtracted from later ones",
            CONNECTION + wait + "[scenario] warmup = 900 ms; [workload w] publications = 2; interval = 5 s; "
-           "[failure c] kind = crash; nodes = 2; at = 950 ms", messages=1, load_max=1)
+           "[failure c] kind = crash; nodes = 2; at = 950 ms; [network] crashed-nodes = reset",
+           messages=1, load_max=1)
 
 # ---- crashes and connections ----
 

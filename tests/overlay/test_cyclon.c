@@ -8,8 +8,8 @@
 
 static char *text_of(const char *scenario, const char *keys, const char *rest)
 {
-    return g_strdup_printf("[scenario]\n%s\n[network]\nlatency = uniform(1 ms, 20 ms)\n[overlay]\nkind = cyclon\n"
-                           "nodes = 1000\n"
+    return g_strdup_printf("[scenario]\nsettle = 0 s\n%s\n[network]\nlatency = uniform(1 ms, 20 ms)\n"
+                           "crashed-nodes = reset\n[overlay]\nkind = cyclon\nnodes = 1000\n"
                            "period = 1 s\ntimeout = 100 ms\n%s\n[protocol]\nkind = flood\n%s\n", scenario, keys, rest);
 }
 

@@ -10,7 +10,9 @@
 static char *thousand(const char *keys, const char *extra)
 {
     return g_strdup_printf(
-        "[scenario]\nduration = 400 s\n[network]\nlatency = uniform(1 ms, 20 ms)\n[overlay]\nkind = hyparview\n"
+        "[scenario]\nsettle = 0 s\n"
+        "duration = 400 s\n[network]\ncrashed-nodes = reset\nconnection-timeout = 30 s\n"
+        "latency = uniform(1 ms, 20 ms)\n[overlay]\nkind = hyparview\n"
         "nodes = 1000\n"
         "join = uniform(0 s, 40 s)\nshuffle-period = 4 s\n%s\n[protocol]\nkind = flood\n%s\n", keys, extra);
 }
@@ -66,7 +68,7 @@ static void sizes_are_those_of_the_paper(void)
 /* Returns the mean size of the active views 20 s after the joins, and checks that none is empty. */
 static double view_after_joins(const char *keys)
 {
-    g_autofree char *text = g_strdup_printf("[scenario]\nduration = 30 s\n[network]\nlatency = 10 us\n"
+    g_autofree char *text = g_strdup_printf("[scenario]\nsettle = 0 s\nduration = 30 s\n[network]\nlatency = 10 us\n"
                                             "[overlay]\nkind = hyparview\nnodes = 500\njoin = uniform(0 s, 10 s)\n%s\n"
                                             "[protocol]\nkind = flood\n",
                                             keys);
@@ -101,7 +103,8 @@ static void active_views_are_full_and_symmetric(void)
 static void all_nodes_can_join_at_the_same_time(void)
 {
     g_autofree char *text = g_strdup(
-        "[scenario]\nduration = 60 s\n[network]\nlatency = 5 ms\n[overlay]\nkind = hyparview\nnodes = 1000\n"
+        "[scenario]\nsettle = 0 s\n"
+        "duration = 60 s\n[network]\nlatency = 5 ms\n[overlay]\nkind = hyparview\nnodes = 1000\n"
         "active = 4\n"
         "shuffle-period = 1 s\n[protocol]\nkind = flood\n");
     g_autoptr(RunResult) result = run_text(text, 0);
@@ -178,7 +181,8 @@ static void a_lost_answer_does_not_block_a_slot(void)
 {
     for (uint32_t r = 1; r <= 8; r++) {
         g_autoptr(RunResult) result = run_text(
-            "[scenario]\nduration = 200 s\n[network]\nlatency = 500 ms\nconnection-timeout = 2 s\n[overlay]\n"
+            "[scenario]\nsettle = 0 s\n"
+            "duration = 200 s\n[network]\nlatency = 500 ms\nconnection-timeout = 2 s\n[overlay]\n"
             "kind = hyparview\nnodes = 100\nkeep-alive = 1 s\n[protocol]\nkind = flood\n[workload w]\nkind = publish\n"
             "start = 191 s\npublications = 1\n[failure f]\nkind = crash\nat = 40 s\nfraction = 60 %\nspare = source\n"
             "[failure p]\nkind = partition\ngroups = 40\nat = 42.5 s\nuntil = 48 s\n", r);

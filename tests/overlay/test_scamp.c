@@ -8,7 +8,8 @@
 
 static RunResult *run_of(uint32_t nodes, const char *keys, const char *rest, uint32_t replication)
 {
-    g_autofree char *text = g_strdup_printf("[scenario]\nduration = 100 s\n[network]\nlatency = 1 ms\n[overlay]\n"
+    g_autofree char *text = g_strdup_printf("[scenario]\nsettle = 0 s\n"
+                                            "duration = 100 s\n[network]\nlatency = 1 ms\n[overlay]\n"
                                             "kind = scamp\nnodes = %u\n"
                                             "%s\n[protocol]\nkind = flood\n%s", nodes, keys, rest);
     return run_text(text, replication);

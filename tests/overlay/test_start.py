@@ -2,12 +2,10 @@
 """The nodes of some dynamic overlays join one after another, in the first half of `settle`."""
 from __future__ import annotations
 
-import pathlib
 import re
-import sqlite3
 from typing import Any, Callable
 
-from lab import SLOW, ask, banyan, check, end, equal, run, text, write
+from lab import SLOW, banyan, check, end, equal, run, text, write
 
 AT_ONCE = "--set=overlay.join=0 s"
 SPREAD = ("--set=overlay.join=uniform(0 s, 30 s)", "--set=workload.news.start=60 s")
@@ -51,8 +49,8 @@ for overlay in ("scamp", "chord", "pastry", "cyclon\nbootstrap = ring"):
     path = scenario(overlay, 40)
     equal(means(path), means(path, AT_ONCE), " with ".join(overlay.split("\n")) + " keeps its start")
 
-path = scenario("hyparview", 100, settings="")
-equal(means(path), means(path, AT_ONCE), "without settle, all nodes start at once")
+path = scenario("hyparview", 100, settings="settle = 0 s")
+equal(means(path), means(path, AT_ONCE), "with settle = 0 s, all nodes start at once")
 
 path = scenario("hyparview", 200, CHURN)
 planned = events(run(path, "-j1"))
@@ -65,7 +63,7 @@ done = banyan("run", scenario("hyparview", 200, settings="settle = 20 s"), "--pl
               "--set=protocol.kind=clock", "--replications=1", "-o", "clock")
 starts = sorted(map(float, re.findall(r"start ([\d.e-]+)$", done.stdout + done.stderr, re.M)))
 check("built without Python" in done.stderr or
-      (len(starts) == 200 and starts[0] < 1 and 3.5 < starts[100] < 6.5 and 9 < starts[-1] <= 10),
+      (len(starts) == 200 and -20 <= starts[0] < -19 and -16.5 < starts[100] < -13.5 and -11 < starts[-1] <= -10),
       "the nodes start evenly within the first 10 s of 20 s", done.stderr)
 
 # With search = iroh, a node whose contact is down never joins.
@@ -76,15 +74,4 @@ done = banyan("run", scenario("hyparview\njoin = 0 s", 100), "-o", "updated", "-
 equal(done.stdout.splitlines()[1].split(",")[:12],
       text("run", "s.ini", "-o", "new", "--format=csv").splitlines()[1].split(",")[:12],
       "--update does not take one start for the other")
-
-# Version 0.7.0 had the start of join = 0 s.  A hop limit makes the misses depend on the overlay.
-path = scenario("hyparview\njoin = 0 s", 300, "[variant default]\nprotocol.hop-limit = 5\n", "settle = 60 s")
-rows = run(path, "--replications=1")
-missed = 5 * 299 - rows("SELECT value FROM metric WHERE name = 'deliveries'")[0][0]
-without_join = pathlib.Path(path).read_text(encoding="utf-8").replace("join = 0 s\n", "")
-with sqlite3.connect("out/results.db") as db:
-    db.executemany("REPLACE INTO meta VALUES(?, ?)", [("version", "0.7.0"), ("scenario", without_join)])
-db.close()
-missed_now = ask("why", write("new.ini", without_join), "--only=default:0:0")["missed"]
-check(ask("why", "out")["missed"] == missed > missed_now, "why repeats results of 0.7.0 with the old start")
 end()

@@ -4,7 +4,8 @@
 
 static char *broadcast(const char *network, uint32_t nodes, const char *overlay, const char *protocol)
 {
-    return g_strdup_printf("[scenario]\ndrain = 3 s\n[network]\nlatency = 10 ms\n%s\n[overlay]\nkind = kademlia\n"
+    return g_strdup_printf("[scenario]\nsettle = 0 s\n"
+                           "drain = 3 s\n[network]\nlatency = 10 ms\n%s\n[overlay]\nkind = kademlia\n"
                            "nodes = %u\n%s\n"
                            "[protocol]\nkind = bucket-broadcast\n%s\n[workload w]\nkind = publish\npublications = 10\n"
                            "interval = 100 ms\nsource = random\n", network, nodes, overlay, protocol);

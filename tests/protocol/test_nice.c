@@ -10,7 +10,7 @@ enum { NODES = 300 };
 static RunResult *run_nice(const char *network, const char *keys, const char *extra, uint32_t replication)
 {
     g_autofree char *text = g_strdup_printf(
-        "[scenario]\nduration = 420 s\nwarmup = 300 s\n[network]\nlatency = euclidean(60 ms)\n%s\n"
+        "[scenario]\nsettle = 0 s\nduration = 420 s\nwarmup = 300 s\n[network]\nlatency = euclidean(60 ms)\n%s\n"
         "[overlay]\nkind = nice\nnodes = %d\njoin = uniform(0 s, 100 s)\n[protocol]\nkind = nice\n%s\n"
         "[workload w]\nkind = publish\nsource = random\npublications = 600\nstart = 300 s\ninterval = 200 ms\n%s\n",
         network, NODES, keys, extra);

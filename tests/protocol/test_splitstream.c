@@ -38,7 +38,8 @@ static Fanouts fanouts_of(const char *text, uint32_t nodes, double *delivery)
 /* One publication per stripe, after the trees are complete. */
 static char *sixteen(const char *keys, const char *rest)
 {
-    return g_strdup_printf("[scenario]\n[network]\nlatency = uniform(5 ms, 50 ms)\n[overlay]\nkind = pastry\n"
+    return g_strdup_printf("[scenario]\nsettle = 0 s\n"
+                           "[network]\nlatency = uniform(5 ms, 50 ms)\n[overlay]\nkind = pastry\n"
                            "nodes = 500\n"
         "[protocol]\nkind = splitstream\n%s\n[workload w]\nkind = publish\npublications = 16\nstart = 60 s\n"
         "interval = 10 ms\n%s", keys, rest);
@@ -104,7 +105,7 @@ static void losses_are_spread_over_all_nodes(void)
 static void the_trees_are_repaired(void)
 {
     g_autoptr(Plan) plan = plan_text(
-        "[scenario]\n[network]\nlatency = uniform(5 ms, 50 ms)\n[overlay]\nkind = pastry\nnodes = 500\n"
+        "[scenario]\nsettle = 0 s\n[network]\nlatency = uniform(5 ms, 50 ms)\n[overlay]\nkind = pastry\nnodes = 500\n"
         "[protocol]\nkind = splitstream\nheartbeat = 2 s\ntimeout = 6 s\n"
         "[workload w]\nkind = publish\npublications = 16\nstart = 120 s\ninterval = 10 ms\n"
         "[failure f]\nkind = crash\nat = uniform(10 s, 20 s)\nfraction = 30 %\nspare = source\n"
@@ -119,7 +120,7 @@ static void the_trees_are_repaired(void)
 /* Also nodes that join late find a parent in every stripe. */
 static void late_nodes_receive_every_stripe(void)
 {
-    g_autoptr(Plan) plan = plan_text("[scenario]\n[network]\nlatency = uniform(10 ms, 50 ms)\n[overlay]\n"
+    g_autoptr(Plan) plan = plan_text("[scenario]\nsettle = 0 s\n[network]\nlatency = uniform(10 ms, 50 ms)\n[overlay]\n"
                                      "kind = pastry\nnodes = 200\n"
         "join = uniform(0 s, 50 s)\n[protocol]\nkind = splitstream\n[workload w]\nkind = publish\npublications = 32\n"
         "start = 300 s\n"
@@ -135,7 +136,7 @@ static void impossible_keys_are_refused(void)
     static const struct { const char *keys, *fault; } rows[] = {
         { "stripes = 12", "stripes: 12 is not a power of two" },
         { "out-degree = 3", "out-degree: 3 children are not enough for 16 stripes" },
-        { "timeout = 1 s", "timeout: 1 s must be longer than 'heartbeat', which is 10 s by default" },
+        { "timeout = 1 s", "timeout: 1 s must be longer than 'heartbeat', which is 1 s by default" },
     };
     for (size_t i = 0; i < G_N_ELEMENTS(rows); i++) {
         g_autofree char *text = sixteen(rows[i].keys, ""), *path = NULL;

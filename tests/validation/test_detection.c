@@ -4,7 +4,7 @@
 
 /* All nodes monitor each other; periods of 1 s, nearly no latency. */
 #define GROUP \
-    "[scenario]\nseed = 7\nduration = %u s\n[network]\nlatency = 1 us\n%s\n" \
+    "[scenario]\nsettle = 0 s\nseed = 7\nduration = %u s\n[network]\nlatency = 1 us\n%s\n" \
     "[overlay]\nkind = complete\nnodes = %u\n%s\n" \
     "[protocol]\nkind = flood\n[record]\nseries = yes\n%s\n"
 

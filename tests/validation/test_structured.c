@@ -16,7 +16,8 @@
 static char *stream(const char *protocol, const char *interval, int publications, const char *rest)
 {
     return g_strdup_printf(
-        "[scenario]\nwarmup = 100 s\n[network]\nlatency = euclidean(60 ms)\n[overlay]\nkind = pastry\nnodes = 256\n"
+        "[scenario]\nsettle = 0 s\n"
+        "warmup = 100 s\n[network]\nlatency = euclidean(60 ms)\n[overlay]\nkind = pastry\nnodes = 256\n"
         "[protocol]\nkind = %s\n[workload w]\nkind = publish\nstart = 50 s\nsize = 100 B\ninterval = %s\n"
         "publications = %d\n%s",
         protocol, interval, publications, rest);
@@ -38,7 +39,7 @@ static void more_stripes_cost_latency(void)
     double last = 0;
     for (size_t i = 0; i < G_N_ELEMENTS(protocols_in_order); i++) {
         g_autofree char *text = g_strdup_printf(
-            "[scenario]\n[network]\nlatency = euclidean(60 ms)\n[overlay]\nkind = pastry\nnodes = 256\n"
+            "[scenario]\nsettle = 0 s\n[network]\nlatency = euclidean(60 ms)\n[overlay]\nkind = pastry\nnodes = 256\n"
             "join = uniform(0 s, 200 s)\n"
             "[protocol]\nkind = %s\n[workload w]\nkind = publish\nstart = 400 s\nsize = 100 B\ninterval = 1 s\n"
             "publications = 32\n",

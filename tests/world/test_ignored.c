@@ -5,7 +5,9 @@
 
 #include "run_text.h"
 
-#define MESH "[scenario]\nwarmup = 300 ms\n[network]\nlatency = uniform(5 ms, 80 ms)\n" \
+/* With drain = auto, a trace can cost another try, which `events_total` counts. */
+#define HEAD "[scenario]\nsettle = 2 s\ndrain = 10 s\n"
+#define MESH HEAD "warmup = 300 ms\n[network]\nlatency = uniform(5 ms, 80 ms)\n" \
              "[overlay]\nkind = random-regular\ndegree = 8\nnodes = 300\n"
 #define REST "[workload w]\nkind = publish\nsource = random\ninterval = 15 ms\npublications = 80\n" \
              "[failure churn]\nkind = churn\nsession = exponential(4 s)\ndowntime = exponential(1 s)\n" \
@@ -14,15 +16,16 @@
 static const char *const texts[] = {
     MESH "[protocol]\nkind = flood\n" REST,
     /* With uplinks and loss, and with enough links for prefetching. */
-    "[network]\nlatency = uniform(5 ms, 80 ms)\nupload = 5 Mbit/s\nloss = 2 %\n[overlay]\nkind = random-regular\n"
+    HEAD "[network]\nlatency = uniform(5 ms, 80 ms)\nupload = 5 Mbit/s\nloss = 2 %\n[overlay]\nkind = random-regular\n"
     "degree = 28\nnodes = 300\n[protocol]\nkind = flood\n" REST,
     /* A copy for a node that is down breaks a connection. */
-    "[network]\nlatency = uniform(5 ms, 80 ms)\n[overlay]\nkind = hyparview\nnodes = 300\n[protocol]\nkind = flood\n" REST,
+    HEAD "[network]\nlatency = uniform(5 ms, 80 ms)\n[overlay]\nkind = hyparview\nnodes = 300\n"
+    "[protocol]\nkind = flood\n" REST,
     MESH "[protocol]\nkind = gossip\nfanout = 5\n" REST,
     MESH "[protocol]\nkind = plumtree\n" REST,
-    "[network]\nlatency = uniform(5 ms, 80 ms)\n[overlay]\nkind = random-regular\ndegree = 12\nnodes = 300\n"
+    HEAD "[network]\nlatency = uniform(5 ms, 80 ms)\n[overlay]\nkind = random-regular\ndegree = 12\nnodes = 300\n"
     "[protocol]\nkind = gossipsub\n" REST,
-    "[network]\nlatency = uniform(5 ms, 80 ms)\n[overlay]\nkind = kademlia\nnodes = 300\n"
+    HEAD "[network]\nlatency = uniform(5 ms, 80 ms)\n[overlay]\nkind = kademlia\nnodes = 300\n"
     "[protocol]\nkind = bucket-broadcast\nredundancy = 3\n" REST,
 };
 

@@ -62,15 +62,18 @@ follow("more children than", wide, CURE, "protocol.join")
 follow("more children than", wide, CURE, "overlay.kind=upload-tree")
 
 follow("was down while another",
-       stream(BINARY, REPAIR, more="source = 39; [failure f]; kind = crash; nodes = 0..0; at = 5 s"),
+       stream(BINARY, REPAIR + "; new-root = no",
+              more="source = 39; [failure f]; kind = crash; nodes = 0..0; at = 5 s"),
        CURE, "protocol.new-root")
 follow("could not be recovered",
-       stream(BINARY, "tree; recover = yes", more="[failure f]; kind = partition; nodes = 2; at = 5 s; until = 25 s"),
+       stream(BINARY, "tree; recover = yes; buffer = 64",
+              more="[failure f]; kind = partition; nodes = 2; at = 5 s; until = 25 s"),
        CURE, "protocol.buffer")
 follow("share one tree", stream("random-regular; degree = 5", "plumtree", more="source = random-up"),
        CURE, "protocol.trees")
 follow("no parent for a stripe",
-       stream("pastry", "splitstream; out-degree = 16", more="start = 60 s").replace("= 40", "= 100"),
+       stream("pastry", "splitstream; out-degree = 16; heartbeat = 10 s; timeout = 30 s",
+              more="start = 60 s; [scenario]; settle = 0 s").replace("= 40", "= 100"),
        CURE, "protocol.out-degree=18")
 
 MESH, CRASHES = "random-regular; degree = 4", "[failure f]; kind = crash; nodes = 1..5; at = 5 s"
@@ -79,7 +82,8 @@ follow("neighbor has no spare links", stream(BINARY, "tree; repair = neighbor", 
 follow("plumtree has no spare links", stream(BINARY, "plumtree", "loss = 5 %"), CURE, "protocol.kind=tree",
        "protocol.recover")
 follow("split without any failure",
-       stream("hyparview; contact = 0; shuffle-period = 1 h", "flood", more="start = 2 s").replace("= 40", "= 300"),
+       stream("hyparview; contact = 0; shuffle-period = 1 h", "flood",
+              more="start = 2 s; [scenario]; settle = 0 s").replace("= 40", "= 300"),
        CURE, "scenario.settle")
 
 follow("no congestion control", case("stream-without-segments"), REALISM, "protocol.over-congestion")

@@ -38,9 +38,10 @@ static void came_up(Node *self, NodeId other)
 static RunResult *pair_run(const Protocol *probe, const char *network, const char *over, const char *rest)
 {
     g_autofree char *text =
-        g_strdup_printf("[scenario]\nduration = 100 s\n[network]\nlatency = 10 ms\n%s\n[overlay]\nkind = star\n"
-                        "nodes = 2\n[protocol]\nkind = flood\nover = %s\n[workload w]\nkind = publish\n%s\n",
-                        network, over, rest);
+        g_strdup_printf("[scenario]\nsettle = 0 s\nduration = 100 s\n[network]\nlatency = 10 ms\n%s\n%s\n"
+                        "[overlay]\nkind = star\nnodes = 2\n"
+                        "[protocol]\nkind = flood\nover = %s\n[workload w]\nkind = publish\n%s\n",
+                        strstr(network, "crashed-nodes") ? "" : "crashed-nodes = reset", network, over, rest);
     g_autoptr(Plan) plan = plan_text(text);
     const Variant *flood = plan->scenarios[0]->protocol.variant;
     plan->scenarios[0]->protocol.variant = &probe->variant;
@@ -224,7 +225,7 @@ static char *scenario_draw(guint32 seed)
 {
     g_autoptr(GRand) random = g_rand_new_with_seed(seed);
     GString *text = g_string_new(NULL);
-    g_string_append_printf(text, "[scenario]\nseed = %u\nduration = 26 s\n", seed);
+    g_string_append_printf(text, "[scenario]\nseed = %u\nsettle = 0 s\nduration = 26 s\n", seed);
     g_string_append_printf(text, "[network]\nlatency = uniform(5 ms, 80 ms)\nconnection-timeout = 3 s\n%s\n",
                            ANY(random, "", "jitter = uniform(0 ms, 30 ms)", "upload = 2 Mbit/s\ndownload = 4 Mbit/s"));
     g_string_append_printf(text, "crashed-nodes = %s\n", ANY(random, "reset", "reset", "silent"));

@@ -18,7 +18,7 @@ typedef struct {
 static char *scenario_of(const Case *c, const char *network)
 {
     return g_strdup_printf(
-        "[scenario]\nduration = 9 s\nwarmup = 3 s\ndeadline = 250 ms\n[record]\nnodes = yes\n"
+        "[scenario]\nsettle = 0 s\nduration = 9 s\nwarmup = 3 s\ndeadline = 250 ms\n[record]\nnodes = yes\n"
         "[network]\nlatency = uniform(10 ms, 60 ms)\nloss = 2 %%\n%s"
         "[overlay]\nnodes = 40\nkind = %s\n"
         "[workload news]\nkind = publish\nsource = 0..1\nstart = 2 s\ninterval = 250 ms\npublications = 20\n"
@@ -144,8 +144,12 @@ int main(int argc, char **argv)
 {
     g_test_init(&argc, &argv, NULL);
     g_autoptr(GPtrArray) cases = g_ptr_array_new_with_free_func(g_free);
-    for (guint i = 0; protocols[i]; i++)
-        case_add(cases, protocols[i]->variant.name, protocols[i]->variant.name, "", NULL);
+    for (guint i = 0; protocols[i]; i++) {
+        /* The default timeout also suits the heartbeat of [protocol], although no node is left to use it. */
+        const char *kind = protocols[i]->variant.name;
+        bool has_one_timeout = g_str_equal(kind, "scribe") || g_str_equal(kind, "splitstream");
+        case_add(cases, kind, kind, has_one_timeout ? "timeout = 3.5 s\n" : "", NULL);
+    }
     case_add(cases, "tree", "tree-repair", "repair = grandparent\nrecover = yes\n", NULL);
     case_add(cases, "nice", "nice-nack", "nack = yes\n", NULL);
     case_add(cases, "gossipsub", "gossipsub-connection", "over = connection\n", NULL);

@@ -37,7 +37,8 @@ def scenario(row):
         links += f"{a} {b} {(float(sites[s][2]) + float(sites[t][2])) * (s != t):g}\n"
 
     tcp = row["over"] == "tcp"
-    ini = (f"[scenario]\nreplications = 1\ndrain = 120 s\n[overlay]\nkind = file\npath = {write('s.edges', links)}\n"
+    ini = (f"[scenario]\nreplications = 1\ndrain = 120 s\nties = by-number\n"
+           f"[overlay]\nkind = file\npath = {write('s.edges', links)}\n"
            f"[protocol]\nkind = flood\nover = {'connection' if tcp else 'datagram'}\n"
            f"[workload w]\nkind = publish\nsize = {row['bytes']} B\npublications = {row['publications']}\n"
            f"interval = {row['interval_ms']} ms\n[network]\nlatency = link(weight, ms)\nsites = {len(sites)}\n"
