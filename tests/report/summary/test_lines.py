@@ -17,7 +17,6 @@ BASE = "[scenario]\nreplications = 2\n[network]\nlatency = 10 ms\n[workload w]\n
 FLOOD = "[protocol]\nkind = flood\n"
 RING = "[overlay]\nkind = ring\nnodes = 8\n"
 TREE = "[overlay]\nkind = kary-tree\narity = 3\nnodes = 13\n[protocol]\nkind = tree\n"
-FIXED_ROOT = TREE + "repair = root\nnew-root = no\n"
 CRASH = "[failure f]\nkind = crash\nnodes = 1\nat = 2.5 s\n"
 EQUALIZER = "[protocol] over = connection gives connections to all"
 
@@ -73,15 +72,16 @@ def variant_lines() -> None:
     shown = written(BASE + TREE + "[variant stream]\n[variant burst]\nworkload.w.interval = 0 s\n")
     has(shown, "from 0 s to at most 9 s", "the set-up of a stream and a burst")
 
-    shown = written(BASE + FIXED_ROOT + "[variant a]\nlabel = The usual\n[variant b]\n"
+    shown = written(BASE + TREE + "repair = root\n[variant a]\nlabel = The usual\n[variant b]\n"
                     "protocol.heartbeat = 2 s\n[variant c]\nprotocol.timeout = 9 s\nworkload.w.size = 2 kB\n")
     equal({name: re.findall(r"[\d.]+ \w+", line) for name, line in lines_of(shown).items()},
           {"The usual": ["3.5 s"], "b": ["7 s", "2 s"], "c": ["9 s", "2 kB"]},
           "effective values, labels and other keys")
-    has(shown, "Overlay .* 3 children .* Protocol .* the root Workload", "shared phrases are in the set-up")
+    has(shown, "Overlay .* 3 children .* Protocol .* the root; new-root = yes Workload",
+        "shared phrases are in the set-up")
 
-    shown = written(BASE + FIXED_ROOT + "[sweep]\noverlay.arity = 2, 3\nprotocol.heartbeat = 1 s, 2 s\n")
-    has(shown, r"Overlay \D*tree Protocol \D* the root Workload", "phrases leave out the swept values")
+    shown = written(BASE + TREE + "repair = root\n[sweep]\noverlay.arity = 2, 3\nprotocol.heartbeat = 1 s, 2 s\n")
+    has(shown, r"Overlay \D*tree Protocol \D* the root; new-root = yes Workload", "phrases leave out the swept values")
     lacks(written(BASE + TREE + "timeout = 9 s\n"), "timeout (= )?9 s", "and so are keys without an effect")
     has(written(BASE + TREE + "repair = root\ntimeout = 4 s\n[nodes a]\nmembers = 1\nprotocol.timeout = 9 s\n"),
         "4 s except in a", "a value that a node set overrides names the set")
@@ -94,9 +94,9 @@ def variant_lines() -> None:
     has(shown, "g.edges; .* one direction .* b .* through a neighbor.* c HyParView.* iroh",
         "directed, neighbor and search have phrases")
 
-    busy = BASE + TREE + "repair = root\nsuspect-busy = yes\n[variant a]\n[variant b]\nprotocol.suspect-busy = no\n"
+    busy = BASE + TREE + "repair = root\n[variant a]\n[variant b]\nprotocol.suspect-busy = yes\n"
     busy = busy.replace("[network]\n", "[network]\nupload = 1 Gbit/s\n")
-    has(written(busy), "a a busy neighbor can .* b a busy neighbor does not", "a contrast")
+    has(written(busy), "a a busy neighbor does not .* b a busy neighbor can", "a contrast")
     lacks(written(busy + "protocol.repair = none\n"), "busy neighbor (can|does)", "needs two variants that have it")
 
 
@@ -109,7 +109,7 @@ def lines_without_phrases() -> None:
         shutil.rmtree("old", ignore_errors=True)
         Path("old").mkdir()
         Path("old/results.db").write_bytes(gzip.decompress((release / "results.db.gz").read_bytes()))
-        has(lines_of(text("run", f"{release}.ini", "-o", "old"))["tree"],
+        has(lines_of(text("compare", "old"))["tree"],
             '"kary-tree".*"tree".*arity = 3', f"{release.parent.name} shows names and keys")
 
     written(BASE + TREE)
@@ -126,7 +126,7 @@ def transport() -> None:
     equal([name for name, line in lines_of(shown).items() if "over connections" in line], ["plumtree"],
           "one variant has connections")
     check(EQUALIZER in joined(shown) and means("delivery_ratio")["tree"] < 0.9, "a footnote names the remedy", shown)
-    has(text("compare", "out"), "after 1 s; over connections.*" + re.escape(EQUALIZER),
+    has(text("compare", "out"), "after 1 s; .*keep = 10 s; over connections.*" + re.escape(EQUALIZER),
         "so does compare")
     plot_text_has("setup", "over connections.*datagrams", "the set-up of the figures has the difference")
     shown = case("hidden-transport", "--replications", 2, "--set", "protocol.over=connection")
@@ -147,7 +147,7 @@ def transport() -> None:
 
 def catching_up() -> None:
     shown = case("restart-backlog", "--replications", 1)
-    has(shown, r"it missed(; it keeps the last \d+ publications)? pull .* does not catch up.* pull-backlog .* "
+    has(shown, r"it missed; heartbeat = 16 s; recover-last = no pull .* does not catch up.* pull-backlog .* "
         r"the last 10 min.* \[protocol\] backlog = 1 h", "the rules for restarted nodes differ")
     check(means("delivery_ratio")["pull"] < 0.9, "and so do the results")
     shown = case("restart-backlog", "--replications", 1, "--set", "protocol.backlog=1h")
@@ -165,7 +165,7 @@ def setup() -> None:
     shown = case("constant-churn", "--replications", 1, "--set", "overlay.nodes=20")
     has(shown, r"up for exactly 30 s.* up for 30 s on average",
         "constant churn")
-    has(lines_of(case("sites-remove-latency"))["zones"], '"a".*"b"; latency 0 inside a site', "sites")
+    has(lines_of(case("sites-remove-latency"))["zones"], 'latency 0 inside a site; .*"a".*"b"', "sites")
     lacks(case("sites-remove-latency", "--set", "network.access=1ms"), "latency 0", "unless access is set")
 
     shown = case("partition-source-side", "--set", "overlay.nodes=50")
@@ -173,7 +173,7 @@ def setup() -> None:
     has(shown, f"the source is in the smaller part of the network in {low} of 10 runs", "the side of the source")
 
     has(written(BASE + "size = 2 kB\ngroup = g\nsource = 3\n[group g]\nmembers = 4\n" + RING + FLOOD +
-                "[failure f]\nkind = crash\ncount = 1\n", "--set", "network.upload=1Mbit/s"),
+                "[failure f]\nkind = crash\ncount = 1\nspare = none\n", "--set", "network.upload=1Mbit/s"),
         "upload 1 Mbit/s.*node 3 sends 10 publications of 2 kB to 4 members, .* the source can fail",
         "bandwidth and group")
     lacks(written(BASE + TREE + CRASH + "[failure g]\nkind = host-restart\ntarget = n1\nat = 5 s\n"), "stays down",

@@ -112,7 +112,7 @@ def retransmitted_loss_needs_no_more_runs():
 
 
 def a_small_risk_matters_only_to_an_expectation():
-    scenario = (HERE.parent / "coverage/wide-tree-loss.ini").read_text()
+    scenario = "[scenario]\nreplications = 10\n" + (HERE.parent / "coverage/wide-tree-loss.ini").read_text()
     assert needs_more_runs(scenario), "repaired losses can move the p99 latency"
 
     scenario = scenario.replace("recover = yes", "")      # loses about 0.4 points on average
@@ -195,7 +195,8 @@ def sites_have_their_traffic():
 
 def a_short_run_also_lowers_the_delivery_ratio():
     """With 3 s for a hop, 3 of the 10 receivers are within the 10 s of the run."""
-    text = written(CHAIN.replace("1 ms", "3 s").replace("publications = 20", "publications = 1"))
+    slow = CHAIN.replace("1 ms", "3 s").replace("publications = 20", "publications = 1")
+    text = written("[scenario]\ndrain = 10 s\n" + slow)
     assert figures(text).startswith(">30.0 ") and ">" in explained_marks(text), text
     if CAN_PLOT:
         check_exported_tables(text)
@@ -205,6 +206,7 @@ def a_short_run_also_lowers_the_delivery_ratio():
 def random_scenario(number):
     rng = random.Random(number)
     text = GENERATOR["scenario"](number, GENERATOR["multicast"])
+    text = text.replace("[scenario]", "[scenario]\ncost-window = run")  # summary.csv does not show a window's star
     text = written(re.sub(r"\[variant (.*)\]",
                           lambda m: f"{m[0]}\nlabel = {m[1]}{' and more' * rng.choice([0, 0, 1, 4])}", text))
     if CAN_PLOT and number % 3 == 0 and MAIN[0] in stored_rows()[0]:
