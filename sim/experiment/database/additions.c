@@ -41,6 +41,9 @@ static const char *const earlier_definitions[] = {
      "  numerator, denominator FROM run JOIN metric ON metric.run = run.id WHERE status = 'done'"),
     ("CREATE VIEW outcome AS SELECT run.id AS run, variant, point, replication, metric.name AS metric, value,"
      "  numerator, denominator FROM run CROSS JOIN metric ON metric.run = run.id WHERE status = 'done'"),
+    ("CREATE VIEW summary AS SELECT variant, point, metric, avg(value) AS mean, count(value) AS n,"
+     "  min(value) AS min, max(value) AS max, sum(numerator) / sum(denominator) AS pooled"
+     "  FROM outcome GROUP BY variant, point, metric ORDER BY min(run), metric"),
     ("CREATE VIEW latency AS SELECT variant, point, replication, workload, publication, node, hops,"
      "  (delivered_s - published_s) * 1000 AS latency_ms FROM delivery JOIN run ON run.id = delivery.run"),
     ("CREATE VIEW failed AS SELECT id AS run, variant, point, replication, printf('%u', seed) AS seed, message"
