@@ -9,6 +9,7 @@
 #include "experiment/merge.h"
 #include "experiment/numbering.h"
 #include "report/export.h"
+#include "report/export_percentiles.h"
 #include "report/stored/query.h"
 #include "report/stored/repeat.h"
 
@@ -85,7 +86,7 @@ static bool conclude(Samples *samples, const Plan *plan, const GArray *verdicts,
 static bool run(char **arguments, GError **error)
 {
     if (!directory) return error_set(error, SIM_ERROR_SYNTAX, "merge: output directory missing; add -o DIR");
-    if (!merge_results((const char *const *)arguments, directory, error)) return false;
+    if (!merge_results((const char *const *)arguments, directory, export_percentiles_into, error)) return false;
     g_autoptr(Samples) samples = samples_read(directory, SAMPLES_ALL, error);
     if (!samples) return false;
 

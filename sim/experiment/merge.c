@@ -138,7 +138,7 @@ static bool copy(sqlite3 *db, const char *file, const char *target, bool first, 
     bool ok = database_exec(source, file, "BEGIN", error) && has_new_runs(db, source, file, error);
     for (const char *const *table = schema_tables; ok && *table; table++) {
         if (g_str_equal(*table, "percentile"))
-            continue; /* the exports pool the merged runs */
+            continue; /* they are pooled anew */
         if (strcmp(*table, "meta") == 0 ? first : all || !g_strv_contains(schema_detail_tables, *table))
             ok = upgrade_copy(source, file, db, target, *table, error);
     }
@@ -193,7 +193,8 @@ static bool refuse_existing(const char *path, GError **error)
     return error_set(error, SIM_ERROR_RESULT, "%s: exists already; choose another directory with -o", path);
 }
 
-static bool merge_locked(const char *const *sources, const char *directory, const char *path, GError **error)
+static bool merge_locked(const char *const *sources, const char *directory, const char *path, MergeFinisher *finish,
+                         GError **error)
 {
     if (!database_is_file(path, error)) return false;
     g_autofree char *earlier = merged_identity(path);
@@ -207,6 +208,7 @@ static bool merge_locked(const char *const *sources, const char *directory, cons
     /* No other program knows this file, so it needs no locks, which some file systems lack. */
     bool opened = database_open(unfinished, "mode=rwc&vfs=unix-none", &db) == SQLITE_OK;
     bool ok = opened ? fill(db, sources, unfinished, error) : database_fail(db, unfinished, error);
+    ok = ok && finish(db, unfinished, error);
     sqlite3_close(db);
 
     /* An earlier command has merged the same runs, and may have been killed before it wrote the exports. */
@@ -223,13 +225,13 @@ static bool merge_locked(const char *const *sources, const char *directory, cons
     return ok;
 }
 
-bool merge_results(const char *const *sources, const char *directory, GError **error)
+bool merge_results(const char *const *sources, const char *directory, MergeFinisher *finish, GError **error)
 {
     if (!database_make_directory(directory, error)) return false;
 
     g_autofree char *path = g_build_filename(directory, "results.db", NULL);
     DirectoryLock lock;
-    bool done = directory_lock(&lock, directory) ? merge_locked(sources, directory, path, error)
+    bool done = directory_lock(&lock, directory) ? merge_locked(sources, directory, path, finish, error)
                                                  : database_in_use(path, error);
     directory_unlock(&lock);
     return done;

@@ -42,7 +42,8 @@ static const char fixed[] =
     "  ifnull(value, pooled) AS pooled FROM (SELECT variant, point, metric, avg(value) AS mean, count(value) AS n,"
     "    min(value) AS min, max(value) AS max, sum(numerator) / sum(denominator) AS pooled, min(run) AS first_run"
     "    FROM outcome GROUP BY variant, point, metric)"
-    "  LEFT JOIN percentile USING (variant, point, metric, n) ORDER BY first_run, metric;"
+    "  LEFT JOIN (SELECT variant, point, metric, n, value FROM percentile) USING (variant, point, metric, n)"
+    "  ORDER BY first_run, metric;"
 
     /* Example of a query:
      * SELECT avg(difference) FROM paired WHERE metric = 'delivery_ratio' AND variant = 'mesh' AND against = 'tree' */
