@@ -89,6 +89,7 @@ shows 2 'more than 10000000 in all' "and too many sections in all variants" run
 # ---- time ----
 
 scenario s.ini "$mesh" "$flood" '[record]\ndeliveries = no'
+sed -i /^settle/d s.ini # its note would come first
 "$BANYAN" run s.ini -o r --fresh --set overlay.nodes=100000 --set workload.w.publications=100000 --replications 1000 \
     2> said &
 for _ in $(seq 600); do [ -s said ] && break; sleep 0.05; done
