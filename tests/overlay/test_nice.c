@@ -48,13 +48,14 @@ static const Protocol protocol = {
         .timer = look,
 };
 
-/* Runs `nodes` nodes and records their clusters after `at` seconds. */
+/* Runs `nodes` nodes with the heartbeat of the paper, and records their clusters after `at` seconds. */
 static RunResult *run_and_look(uint32_t nodes, uint32_t at, const char *keys, const char *extra)
 {
     g_autofree char *text = g_strdup_printf(
         "[scenario]\nsettle = 0 s\n"
         "duration = %u s\n[network]\nlatency = euclidean(60 ms)\n[overlay]\nkind = nice\nnodes = %u\n%s\n"
-        "[protocol]\nkind = nice\n%s\n", at + 1, nodes, keys, extra);
+        "heartbeat = 5 s\n%s[protocol]\nkind = nice\n%s\n",
+        at + 1, nodes, keys, strstr(keys, "timeout") ? "" : "timeout = 15 s\n", extra);
     g_autoptr(Plan) plan = plan_text(text);
     Scenario *scenario = (Scenario *)plan->scenarios[0];
     const Variant *kept = scenario->protocol.variant;

@@ -11,7 +11,8 @@ static RunResult *run_nice(const char *network, const char *keys, const char *ex
 {
     g_autofree char *text = g_strdup_printf(
         "[scenario]\nsettle = 0 s\nduration = 420 s\nwarmup = 300 s\n[network]\nlatency = euclidean(60 ms)\n%s\n"
-        "[overlay]\nkind = nice\nnodes = %d\njoin = uniform(0 s, 100 s)\n[protocol]\nkind = nice\n%s\n"
+        "[overlay]\nkind = nice\nnodes = %d\njoin = uniform(0 s, 100 s)\nheartbeat = 5 s\ntimeout = 15 s\n"
+        "[protocol]\nkind = nice\n%s\n"
         "[workload w]\nkind = publish\nsource = random\npublications = 600\nstart = 300 s\ninterval = 200 ms\n%s\n",
         network, NODES, keys, extra);
     return run_text(text, replication);

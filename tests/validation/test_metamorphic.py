@@ -67,7 +67,7 @@ def changed(scenario, changes):
 def base(subject, world):
     protocol, overlay = SUBJECTS[subject]
     return changed(changed({}, {
-        "scenario": f"replications=1;duration=40 s;seed={SEED}",
+        "scenario": f"replications=1;duration=40 s;seed={SEED};ties=by-number;settle=0 s;cost-window=run",
         "record": "deliveries=yes",
         "network": "latency=uniform(10 ms, 80 ms)",
         "overlay": f"{overlay};nodes={NODES}",
@@ -115,7 +115,8 @@ def scale_size(s):
         return None  # segments and packets have a fixed size
     if "loss" in s["network"] and s["overlay"]["kind"] in ("hyparview", "pastry", "chord", "kademlia"):
         return None  # these use connections, where loss applies per segment
-    a, b = (changed(s, {"workload w": f"size={100 * k} MB", "network": f"upload={200 * k} Gbit/s"}) for k in (1, 4))
+    a, b = (changed(s, {"workload w": f"size={100 * k} MB", "network": f"upload={200 * k} Gbit/s",
+                        "protocol": "over=datagram"}) for k in (1, 4))
     return dict(a=a, b=b, metrics=OUTCOME)
 
 

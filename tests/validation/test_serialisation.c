@@ -24,7 +24,8 @@ static Times times_at_depth(const RunResult *result, uint32_t hops)
 static RunResult *broadcast(const char *overlay, const char *network, uint32_t blocks)
 {
     g_autofree char *text = g_strdup_printf(
-        "[scenario]\ndrain = 1000 s\n[network]\nupload = 800 kbit/s\n%s\n[overlay]\n%s\n[protocol]\nkind = tree\n"
+        "[scenario]\nties = by-number\n"
+        "drain = 1000 s\n[network]\nupload = 800 kbit/s\n%s\n[overlay]\n%s\n[protocol]\nkind = tree\n"
         "[workload w]\nkind = publish\npublications = %u\ninterval = 0 s\n", network, overlay, blocks);
     return run_text(text, 0);
 }
@@ -176,7 +177,7 @@ static double distribute(const char *scheme, uint32_t nodes, double bytes, const
     g_file_set_contents(path, classes, -1, &error);
     g_assert_no_error(error);
     g_autofree char *text = g_strdup_printf(
-        "[scenario]\ndrain = 2 h\n[network]\nlatency = 0 s\nclasses = %s\n[overlay]\nnodes = %u\n%s\n"
+        "[scenario]\ndrain = 2 h\n[network]\nlatency = 0 s\nclasses = %s\n[overlay]\nnodes = %u\n%s\nover = datagram\n"
         "[workload w]\nkind = publish\npublications = 200\ninterval = 0 s\nsize = %.0f B\n", path, nodes, scheme,
         bytes / 200);
     g_autoptr(RunResult) result = run_text(text, 0);

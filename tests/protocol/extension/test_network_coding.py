@@ -102,7 +102,8 @@ class Simulation:
 SCENARIO = write("s.ini", f"[scenario]\nreplications = {RUNS}\n"
                  "[network]\nlatency = uniform(10 ms, 100 ms)\nupload = 20 Mbit/s\n"
                  f"[overlay]\nkind = random-regular\nnodes = {NODES}\ndegree = {DEGREE}\n"
-                 "[protocol]\nkind = network-coding\n[workload w]\nkind = publish\npublications = 1\nsize = 128 kB\n")
+                 "[protocol]\nkind = network-coding\nover = datagram\n"
+                 "[workload w]\nkind = publish\npublications = 1\nsize = 128 kB\n")
 rows = run(SCENARIO, "-j1", "--plugin", EXAMPLES / "network-coding.py")
 second = [Simulation(seed).results() for seed in range(RUNS)]
 

@@ -5,11 +5,12 @@ from lab import check, end, equal, query, text
 
 # The tree of ../../validation/deployed/scenarios/ngircd.ini.
 TREE = """[scenario]; ties = by-number; cost-window = run; replications = 3; [network]; latency = 100 ms
-[overlay]; kind = kary-tree; arity = 2; nodes = 15; [nodes below]; members = 3..4, 7..10
+crashed-nodes = reset; [overlay]; kind = kary-tree; arity = 2; nodes = 15; [nodes below]; members = 3..4, 7..10
 [protocol]; kind = tree; over = connection; repair = grandparent; max-degree = 0
 [workload news]; kind = publish; start = 250 ms; interval = 500 ms; publications = 100; [failure f]
 """
-STAR = """[scenario]; ties = by-number; cost-window = run; replications = 1; [network]; latency = 100 ms; [overlay]; kind = star; nodes = 11
+STAR = """[scenario]; ties = by-number; cost-window = run; replications = 1; [network]; latency = 100 ms
+crashed-nodes = reset; [overlay]; kind = star; nodes = 11
 [protocol]; kind = flood; over = connection; [workload news]; kind = publish; start = 60 s; publications = 20
 """
 SWARM = """[scenario]; ties = by-number; cost-window = run; replications = 1; duration = 150 s; [network]; latency = 50 ms; upload = 1 Mbit/s
@@ -37,7 +38,7 @@ def killed_parent():
 
 def frozen_parent():
     """The children give up 12.5 s after the last heartbeat, so 7.5 to 12.5 s into the freeze."""
-    settings = "protocol.heartbeat=5s", "protocol.timeout=12.5s", "protocol.retry=5s"
+    settings = "protocol.heartbeat=5s", "protocol.timeout=12.5s", "protocol.retry=5s", "scenario.settle=0s"
     for network in [], ["network.jitter=uniform(0ms,50ms)"], ["network.download=1Mbit/s"]:
         runs = Runs(TREE + "kind = pause; nodes = 1; at = 5 s; until = 35 s", *settings, *network)
         below = runs.values("delivery_ratio[nodes.below]")

@@ -17,7 +17,7 @@ for setting in *REPAIRS, "over=connection":
 TREE = """[scenario]; replications = 1; drain = 1 s
 [network]; latency = uniform(10 ms, 30 ms); access = 250 us; sites = 4
 [overlay]; kind = kary-tree; arity = 4; nodes = 64; by-site = yes; [protocol]; kind = tree; repair = grandparent
-[workload w]; kind = publish; start = 530 s; publications = 1; size = 1000 MB
+over = datagram; [workload w]; kind = publish; start = 530 s; publications = 1; size = 1000 MB
 """
 CHURN = TREE + """[failure f]; kind = churn; session = exponential(60 s); downtime = exponential(10 s); begin = up
 spare = source; until = 500 s"""

@@ -120,7 +120,7 @@ def failures_outside() -> None:
             (f"source = members(g)\n{crash}fraction = 30 %\n", "hit no node of the overlay, because all"),
             (f"{crash}nodes = 50..59\n", "hit no node of the overlay, which has only"),
             (f"{crash}count = 30\n", "draws its count among all 100 nodes"),
-            ("[failure f]\nkind = attack\nbudget = 3 %\nspare = source\nat = 0 s\n", "takes its share of all 100"),
+            ("[failure f]\nkind = attack\nfraction = 3 %\nspare = source\nat = 0 s\n", "takes its share of all 100"),
             ("[workload all]\nkind = publish\n", "a workload publishes to all nodes")):
         screen = run(scenario(TREE, "0..9", "members", more))
         check(re.search(f"note: [^.]*{words}", screen) is not None, f"a note says: {words}", screen)

@@ -49,7 +49,7 @@ def traffic():
               (counted, traced))
 
     rows = runs(f"{ROUTERS}{BLOCK}[overlay]\nkind = file\npath = site-tree.edges\n[protocol]\nkind = tree\n"
-                "repair = grandparent\n[failure leader]\nkind = crash\nnodes = 16\nat = 5 s\n")
+                "repair = grandparent\nmax-degree = 0\n[failure leader]\nkind = crash\nnodes = 16\nat = 5 s\n")
     equal(column(rows, "site_bytes")[0] // 1e6, 6, "a crashed gateway's four children find parents in another site")
 
     rows = runs("[network]\nlatency = 1 ms\naccess = 25 us\n[overlay]\nkind = complete\nnodes = 48\n"
