@@ -23,7 +23,8 @@ def choose(path, *words):
 
 
 def means(path, metric, *words):
-    return dict(run(path, *words)("SELECT variant, avg(mean) FROM summary WHERE metric = ? GROUP BY 1", metric))
+    rows = run(path, "--replications", 10, *words)
+    return dict(rows("SELECT variant, avg(mean) FROM summary WHERE metric = ? GROUP BY 1", metric))
 
 
 def rare_crash():

@@ -107,7 +107,11 @@ def marks_of_choose():
 
 def released():
     Path("old.db").write_bytes(gzip.decompress(Path(f"{HERE}/../../released/1.2.0/sweep/results.db.gz").read_bytes()))
-    check(follow_remedies(case("../../released/1.2.0/sweep"), "1.2.0", "old.db")[1], "results of 1.2.0 get remedies")
+    s = case("../../released/1.2.0/sweep")
+    s["scenario"] |= {"ties": "by-number", "cost-window": "run", "settle": "0 s", "drain": "10 s"}
+    s["variant tree"] |= {"protocol.retry": "1 s", "protocol.max-degree": 0, "protocol.new-root": "no",
+                          "protocol.suspect-busy": "yes", "protocol.buffer": 64, "protocol.recover-last": "no"}
+    check(follow_remedies(s, "1.2.0", "old.db")[1], "results of 1.2.0 get remedies")
 
 
 def causes():

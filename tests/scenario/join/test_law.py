@@ -81,7 +81,7 @@ write("delays.txt", "0 10 30\n10 0 40\n30 40 0\n")
 
 
 def generate(rng, name, sweep):
-    keys = rng.choice(["replications = 1\n", "replications = 2\n", "replications = 2\n", ""])
+    keys = rng.choice(["replications = 1\n", "replications = 2\n", "replications = 2\n", "replications = 10\n"])
     keys += rng.choice(["seed = 5\n", "first-replication = 4\n", "", "", ""])
     overlay = rng.choice([TREE, MESH, TREE + "repair = grandparent\nheartbeat = 3 s\n"])
     return save(name, COMMON, overlay, *rng.sample(PARTS, rng.randrange(4)), sweep, scenario=keys)
