@@ -56,7 +56,7 @@ END
 same "timers fire once, and not after cancel() or a crash; a restart makes a new object" \
     $'True False False 11 (2, 4)\nTrue False False 11 (2, 4)\ntimer of 1.5' \
     "$(ring --format none --set failure.x.kind=crash --set failure.x.nodes=3 --set failure.x.at=1s \
-        --set failure.x.recover-after=500ms)"
+        --set failure.x.recover-after=500ms --set scenario.settle=0s)"
 
 mine <<'END'
 def publish(self, p):
