@@ -55,11 +55,11 @@ shown = " ".join(banyan("run", scenario(CHURN), "-o", "churn", "--metric", "inte
 check("not mid-stream" in shown and "at = 5 s" in shown and "interruption_ms" in metrics(CHURN + "; at = 5 s"),
       "churn from the start gets the line that gives it an interruption", shown)
 
-run(scenario(""))
+run(scenario("[variant a] [variant b]"))
 with closing(sqlite3.connect("out/results.db")) as db, db:
     db.execute("UPDATE meta SET value = '0.3.0' WHERE key = 'version'")
 says(0, "an earlier version may not have measured it", "older results need new runs",
-     "run", "s.ini", "-o", "out", "--metric", "clustering")
+     "compare", "out", "--metric", "clustering")
 
 for section in "nodes slow", "group few":
     says(2, "members = 2..2", f"in [{section}], the hint keeps node 2", "check", scenario(f"[{section}] nodes = 2"))

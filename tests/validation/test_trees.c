@@ -5,8 +5,8 @@
 /* One publication from the root at 1 s, after all failures. */
 static char *tree_text(const char *overlay, const char *failure, const char *network)
 {
-    return g_strdup_printf("[scenario]\ndrain = 100 s\n[network]\nlatency = 10 ms\n%s\n[overlay]\n%s\n"
-                           "[protocol]\nkind = tree\n"
+    return g_strdup_printf("[scenario]\ndrain = 100 s\nties = by-number\n[network]\nlatency = 10 ms\n%s\n"
+                           "[overlay]\n%s\n[protocol]\nkind = tree\n"
                            "[workload w]\nkind = publish\npublications = 1\nstart = 1 s\n%s\n", network, overlay,
                            failure);
 }

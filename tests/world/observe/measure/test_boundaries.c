@@ -127,7 +127,7 @@ static void a_gap_is_the_longest_wait_of_a_member_that_stays(void)
         { OUTAGE(f, 1, 4, 3) OUTAGE(g, 2, 0, 1.75) "[scenario];warmup = 1.5 s", 3200, false },
         { OUTAGE(f, 1, 2, 2) CUT(9) "[variant v];network.latency = 0 s", 2000, true },
         { OUTAGE(f, 2, 4, 3), 100, false },
-        { OUTAGE(f, 0, 4, 3), 200, false },
+        { OUTAGE(f, 0, 4, 3), 3200, false },
         { "group = g;[group g];members = 0, 1;" CUT(4), 100, false },
         { "group = g;[group g];members = 0, 2;" CUT(4), 7000, true },
     };
