@@ -14,7 +14,6 @@ replications = 1
 duration = 30 s
 [network]
 latency = 10 ms
-crashed-nodes = reset
 [overlay]
 kind = chain
 nodes = 3
@@ -73,7 +72,7 @@ def only_the_gap():
     """Two nodes need 10 copies each.  An empty node fetches 5 of them again."""
     for protocol in "tree\nrecover = yes", "tree\nrecover = yes\nrepair = grandparent", "mesh-pull\nbacklog = 1 h":
         for over in "datagram", "connection":
-            scenario = f"{CHAIN}kind = {protocol}\nover = {over}\n"
+            scenario = f"{CHAIN}kind = {protocol}\nover = {over}\n[variant v]\nnetwork.crashed-nodes = reset\n"
             [empty], [kept] = values(scenario, "payload_messages"), values(scenario, "payload_messages", KEEP)
             pushes_to_dead = over == "datagram" and protocol.startswith("tree")
             check(empty - kept == 5 and (kept == 20 or pushes_to_dead),

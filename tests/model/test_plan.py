@@ -120,7 +120,7 @@ def sockets() -> None:
     equal(cells_of("compare", "out", "--details")[0][0][1:3], ["100.0", "25.0"], "the comparison has 10 of 40 messages")
     with open(text("plot", "out").split()[0], encoding="utf-8") as figure:
         drawn = figure.read()
-    check("connections completed" in drawn.lower(), "the first figure shows the completed connections", drawn)
+    check("messages completed (%)" in drawn, "the first figure shows the share of completed messages")
 
 
 def screens() -> None:

@@ -25,7 +25,8 @@
     "[overlay]\nkind = random-regular\ndegree = 8\nnodes = 200\n[protocol]\nkind = managed-flood\n" keys \
     "[workload news]\nkind = publish\nsource = random\n" workload
 
-static const char head[] = "[scenario]\nreplications = 1\ndrain = 5 s\n[network]\nlatency = uniform(10 ms, 100 ms)\n";
+static const char head[] = "[scenario]\nsettle = 0 s\n"
+                           "replications = 1\ndrain = 5 s\n[network]\nlatency = uniform(10 ms, 100 ms)\n";
 static const struct { const char *name, *text; } scenarios[] = {
     { "tree", "[overlay]\nkind = kary-tree\narity = 4\nnodes = 1000\n[protocol]\nkind = tree\n"
               "[workload news]\nkind = publish\npublications = 10\n" },
@@ -129,7 +130,7 @@ static const struct { const char *name, *text; } scenarios[] = {
       "[workload news]\nkind = publish\npublications = 4000\ninterval = 10 ms\n"
       CHURN },
     { "warm-up",
-      "[scenario]\nreplications = 1\nwarmup = 80 s\nduration = 110 s\n[network]\nlatency = 10 ms\n"
+      "[scenario]\nsettle = 0 s\nreplications = 1\nwarmup = 80 s\nduration = 110 s\n[network]\nlatency = 10 ms\n"
       "[overlay]\nkind = cyclon\nnodes = 500\n[protocol]\nkind = flood\n[workload news]\nkind = publish\n"
       "publications = 100\n" },
     { "guarantees of a small group",
@@ -137,10 +138,11 @@ static const struct { const char *name, *text; } scenarios[] = {
       "overlay = members\n[workload w]\nkind = publish\ngroup = g\nsource = members(g)\npublications = 20000\n"
       "interval = 1 ms\n[record]\nguarantees = yes\n" },
     { "memberlist with crashes",
-      "[scenario]\nreplications = 1\nduration = 20 s\n[network]\nlatency = 10 ms\n[overlay]\nkind = complete\nnodes = 600\n"
+      "[scenario]\nsettle = 0 s\n"
+      "replications = 1\nduration = 20 s\n[network]\nlatency = 10 ms\n[overlay]\nkind = complete\nnodes = 600\n"
       "[protocol]\nkind = memberlist\n[workload w]\nkind = publish\npublications = 1\nsize = 100 B\n" CRASHES("30 %") },
     { "stress of links under churn",
-      "[scenario]\nreplications = 1\n[network]\nlatency = barabasi-albert(3000, 2)\n[overlay]\n"
+      "[scenario]\nsettle = 0 s\nreplications = 1\n[network]\nlatency = barabasi-albert(3000, 2)\n[overlay]\n"
       "kind = random-regular\ndegree = 4\nnodes = 100\n[protocol]\nkind = flood\n[workload news]\n"
       "kind = publish\npublications = 1000\ninterval = 100 ms\n"
       CHURN },

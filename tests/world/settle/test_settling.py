@@ -7,6 +7,8 @@ from lab import NETWORK, check, end, equal, run, says, text, write
 
 DYNAMIC = write("dynamic.ini", """[scenario]
 replications = 1
+settle = 0 s
+drain = 10 s
 [network]
 latency = uniform(10 ms, 100 ms)
 [overlay]
@@ -21,7 +23,9 @@ kind = crash
 fraction = 10 %
 spare = source
 """)
-CHURN = write("churn.ini", """[network]
+CHURN = write("churn.ini", """[scenario]
+replications = 10
+[network]
 latency = uniform(10 ms, 100 ms)
 [overlay]
 nodes = 60
