@@ -8,7 +8,7 @@ from typing import Any
 from lab import HERE, SLOW, ask, banyan, check, end, equal, run, text, write
 
 NOTE = re.compile("note: .*whole stream.*delivery_ratio_failure")
-BASE = ("[scenario]\n[network]\nlatency = 10 ms\n[workload w]\nkind = publish\nduration = 12 s\n"
+BASE = ("[scenario]\nreplications = 10\n[network]\nlatency = 10 ms\n[workload w]\nkind = publish\nduration = 12 s\n"
         "[failure f]\nkind = crash\nnodes = 1\nat = 4.5 s\n[overlay]\nnodes = 13\n")
 TREE = "kind = kary-tree\narity = 3\n[protocol]\nkind = tree\n"
 GOAL = "[expect e]\nmetric = {}\nop = {}\nvalue = {}\n"
@@ -46,13 +46,15 @@ def silenced_source() -> None:
     status, answer, _ = search("tune", file, *([] if SLOW else ["--set", "scenario.replications-max=40"]))
     check(not answer["proven"], "no setting is proven while a failure may hit the source", answer)
 
-    for keys, loss in ("", 1 / 60), ("spare = source", 0), ("nodes = 7", 0):
-        source = Path(file).read_text().replace("count = 1", keys if "nodes" in keys else f"count = 1\n{keys}")
+    for keys, loss in ("spare = none", 1 / 60), ("spare = source", 0), ("nodes = 7", 0):
+        source = Path(file).read_text().replace("spare = none\n", "")
+        source = source.replace("count = 1", keys if "nodes" in keys else f"count = 1\n{keys}")
         rows = run(write("s.ini", source.partition("[expect")[0]), "--replications", 2)
         equal(rows("SELECT total(source_loss) / 4 FROM risk"), [(loss,)], f"its risk with '{keys}' is {loss:.3f}")
 
     # A source among the 6 nodes that are cut off reaches 48 nodes fewer.
-    split = Path(file).read_text().partition("[failure")[0] + "[failure f]\nkind = partition\nfraction = 10 %\n"
+    split = Path(file).read_text().partition("[failure")[0]
+    split += "[failure f]\nkind = partition\nfraction = 10 %\nspare = none\n"
     rows = run(write("s.ini", split), "--set", "overlay.degree=6", "--replications", 30)
     equal(rows("SELECT DISTINCT value, source_loss FROM risk JOIN metric USING (run) "
                "WHERE name = 'failure_f_sources_apart' ORDER BY 1"), [(0, 6 * 48 / 3600), (1, 0)],

@@ -155,10 +155,10 @@ got = ask("why", chain())
 equal((got["missed"], got["expected"]), (0, 9), "nothing is missed")
 
 write("towns.csv", "source,target\nOslo,Riga\nRiga,Kiel\nKiel,Visby\n")
-towns = write("towns.ini", NETWORK +
+towns = write("towns.ini", "[scenario]\nreplications = 10\n" + NETWORK +
               "[overlay]\nkind = file\npath = towns.csv\n[protocol]\nkind = flood\n[workload news]\n"
-              "kind = publish\nsource = Oslo\n[failure c]\nkind = crash\nnodes = Riga\n[variant whole]\n"
-              "failure.c.at = 1 h\n[variant broken]\n")
+              "kind = publish\nsource = Oslo\npublications = 10\n[failure c]\nkind = crash\nnodes = Riga\n"
+              "[variant whole]\nfailure.c.at = 1 h\n[variant broken]\n")
 says(0, "Oslo → Riga → Kiel → Visby, but node Riga was down", "names of nodes", "why", towns, "--node", "Visby")
 says(0, "banyan why out", "run points to why", "run", towns, "-o", "out", "--fresh")
 text("report", "out")
