@@ -32,7 +32,7 @@ static const Protocol watch = {
 static char *quick(uint32_t nodes, const char *scenario, const char *keys, const char *extra)
 {
     return g_strdup_printf(
-        "[scenario]\nsettle = 0 s\n"
+        "[scenario]\nsettle = 0 s\nties = by-number\n"
         "%s\n[network]\nlatency = euclidean(60 ms)\n[overlay]\nkind = narada\nnodes = %u\nrefresh = 2 s\n"
         "timeout = 8 s\n"
         "repair = 1 s\nrepair-most = 6 s\nping = 1 s\nneighbor-timeout = 3 s\nimprove = 2 s\nhold = 100 ms\n"

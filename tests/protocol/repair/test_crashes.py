@@ -13,7 +13,8 @@ STAR = """[scenario]; ties = by-number; cost-window = run; replications = 1; [ne
 crashed-nodes = reset; [overlay]; kind = star; nodes = 11
 [protocol]; kind = flood; over = connection; [workload news]; kind = publish; start = 60 s; publications = 20
 """
-SWARM = """[scenario]; ties = by-number; cost-window = run; replications = 1; duration = 150 s; [network]; latency = 50 ms; upload = 1 Mbit/s
+SWARM = """[scenario]; ties = by-number; cost-window = run; replications = 1; duration = 150 s
+[network]; latency = 50 ms; upload = 1 Mbit/s
 [overlay]; kind = complete; nodes = 17; [protocol]; kind = mesh-pull; over = connection; schedule = rarest-first
 [workload file]; kind = publish; publications = 1; size = 4 MiB; packets = 64
 """

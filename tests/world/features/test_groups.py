@@ -8,7 +8,8 @@ from pathlib import Path
 import screen_reader
 from lab import ask, banyan, check, end, equal, query, text, write
 
-BASE = "[scenario]\nties = by-number\ncost-window = run\nreplications = 2\n[network]\nlatency = uniform(10 ms, 100 ms)\n"
+BASE = ("[scenario]\nties = by-number\ncost-window = run\nreplications = 2\n"
+        "[network]\nlatency = uniform(10 ms, 100 ms)\n")
 TREE = "kind = kary-tree\narity = 3\n[protocol]\nkind = tree\n"
 MESH = "kind = random-regular\ndegree = 4\n[protocol]\n"
 

@@ -48,7 +48,8 @@ static void calls_travel_along_live_overlays(void)
     static const char *const routing_overlays[] = { "chord", "pastry", "kademlia", "narada" };
     for (size_t i = 0; i < G_N_ELEMENTS(routing_overlays); i++) {
         g_autoptr(RunResult) result = run_models("[scenario]\nsettle = 0 s\n"
-                                                 "duration = 900 s\n[network]\nlatency = 10 ms\n[overlay]\nkind = %s\nnodes = 64\n"
+                                                 "duration = 900 s\n[network]\nlatency = 10 ms\n"
+                                                 "[overlay]\nkind = %s\nnodes = 64\n"
             "join = uniform(0 s, 60 s)\n[process c]\nnode = 1..63\ncount = 63\nstart = 600 s\n[process s]\nnode = 0\nstart = 600 s\n"
             "[rpc r]\nserver = s\nroute = overlay\nthreads = 0\n[rpc-client k]\nprocesses = c\nrpc = r\narrivals = 0 s\ncalls = 3\n"
             "deadline = 20 s\n", routing_overlays[i]);
