@@ -33,11 +33,13 @@ static void attack_takes_the_highest_degrees(gconstpointer overlay)
 {
 #define FIRST \
     "[overlay]\nnodes = 60\nkind = %s\n" NETWORK FLOOD "[failure first]\nkind = attack\ncount = 3\nat = 20 s\n"
-    g_autoptr(RunResult) before = run(0, "[scenario]\nsettle = 0 s\nduration = 39999999999 ns\n" FIRST, (const char *)overlay);
-    g_autoptr(RunResult) after = run(0,
-                                     "[scenario]\nsettle = 0 s\nduration = 41 s\n[failure second]\nkind = attack\ncount = 6\n"
-                                     "at = 40 s\n" FIRST,
-                                     (const char *)overlay);
+    g_autoptr(RunResult) before =
+        run(0, "[scenario]\nsettle = 0 s\nduration = 39999999999 ns\n" FIRST, (const char *)overlay);
+    g_autoptr(RunResult) after =
+        run(0,
+            "[scenario]\nsettle = 0 s\nduration = 41 s\n[failure second]\nkind = attack\ncount = 6\n"
+            "at = 40 s\n" FIRST,
+            (const char *)overlay);
     bool down[NODES] = { false }, again[NODES] = { false }, victim[NODES] = { false };
     g_assert_cmpuint(victims_of(before, "first", down), ==, 3);
     g_assert_cmpuint(victims_of(after, "first", again), ==, 3);
@@ -121,7 +123,8 @@ static void seed_fixes_the_overlay(gconstpointer overlay)
 
 static void all_join_through_the_contact(void)
 {
-    g_autoptr(RunResult) result = run(0, "[scenario]\nsettle = 0 s\nties = by-number\nduration = 1 ms\n" NETWORK FLOOD "[overlay]\nkind = hyparview\n"
+    g_autoptr(RunResult) result = run(0, "[scenario]\nsettle = 0 s\nties = by-number\nduration = 1 ms\n" NETWORK FLOOD
+                                         "[overlay]\nkind = hyparview\n"
                                          "nodes = 60\ncontact = 9\n");
     g_assert_cmpuint(result->links->len, ==, NODES - 1);
     for (guint i = 0; i < result->links->len; i++) {

@@ -17,12 +17,12 @@ static bool has_note(const RunResult *result, const char *part)
 /* A tree of 85 nodes with 4 children each, in which the last leaf publishes until 50.5 s. */
 static RunResult *run_leaf(const char *warmup, const char *keys, const char *failure, uint32_t replication)
 {
-    g_autofree char *text = g_strdup_printf(
-        "[scenario]\nties = by-number\nduration = 90 s\nwarmup = %s\n"
-        "[network]\nlatency = 20 ms\n[overlay]\nkind = kary-tree\narity = 4\n"
-        "nodes = 85\n[protocol]\n%s\n[workload w]\nkind = publish\nsource = 84\npublications = 100\n"
-        "interval = 500 ms\nstart = 1 s\n%s\n",
-        warmup, keys, failure);
+    g_autofree char *text =
+        g_strdup_printf("[scenario]\nties = by-number\nduration = 90 s\nwarmup = %s\n"
+                        "[network]\nlatency = 20 ms\n[overlay]\nkind = kary-tree\narity = 4\n"
+                        "nodes = 85\n[protocol]\n%s\n[workload w]\nkind = publish\nsource = 84\npublications = 100\n"
+                        "interval = 500 ms\nstart = 1 s\n%s\n",
+                        warmup, keys, failure);
     g_test_message("%s\n%s", keys, failure);
     return run_text(text, replication);
 }

@@ -260,7 +260,8 @@ static void read_column(const Making *making, const ColumnReader *reader, const 
 
     const char *unit = arguments[1] ? unit_argument(arguments[1], reader->unit) : NULL;
     if (arguments[1] && !unit) {
-        keys_fault(keys, reader->key, "unknown unit '%s'; use bit/s, kbit/s, Mbit/s, Gbit/s, kB/s or MB/s", arguments[1]);
+        keys_fault(keys, reader->key, "unknown unit '%s'; use bit/s, kbit/s, Mbit/s, Gbit/s, kB/s or MB/s",
+                   arguments[1]);
         return;
     }
 

@@ -24,7 +24,8 @@ enum { LOSS, BANDWIDTH, LINK_KEYS };
 
 static const LinkKey link_keys[LINK_KEYS] = {
     [LOSS] = { "loss", "0", UNIT_SHARE, "%, or no unit for probabilities", "losses" },
-    [BANDWIDTH] = { "link-bandwidth", "unlimited", UNIT_BANDWIDTH, "bit/s, kbit/s, Mbit/s, Gbit/s, kB/s or MB/s", "bandwidths" },
+    [BANDWIDTH] = { "link-bandwidth", "unlimited", UNIT_BANDWIDTH, "bit/s, kbit/s, Mbit/s, Gbit/s, kB/s or MB/s",
+                    "bandwidths" },
 };
 
 /* ---- the keys ---- */

@@ -45,10 +45,11 @@ static void only_the_node_that_was_left_out_lacks_it(void)
     } cases[] = { { 5, 4 }, { 64, 63 }, { 65, 1 }, { 65, 64 }, { 128, 1 }, { 128, 127 }, { 130, NODE_NONE } };
 
     for (size_t i = 0; i < G_N_ELEMENTS(cases); i++) {
-        g_autofree char *text = g_strdup_printf("[scenario]\nsettle = 0 s\nduration = 10 s\n[network]\nlatency = 10 ms\n"
-                                                "[overlay]\nkind = star\nnodes = %u\n[protocol]\nkind = flood\n"
-                                                "[workload w]\nkind = publish\npublications = 1\n",
-                                                cases[i].nodes);
+        g_autofree char *text =
+            g_strdup_printf("[scenario]\nsettle = 0 s\nduration = 10 s\n[network]\nlatency = 10 ms\n"
+                            "[overlay]\nkind = star\nnodes = %u\n[protocol]\nkind = flood\n"
+                            "[workload w]\nkind = publish\npublications = 1\n",
+                            cases[i].nodes);
         g_autoptr(Plan) plan = plan_text(text);
         plan->scenarios[0]->protocol.variant = &probe.variant;
         left_out = cases[i].left_out;

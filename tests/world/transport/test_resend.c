@@ -36,8 +36,8 @@ static void loss_costs_time_and_messages(void)
 {
     const char *workload = "start = 10 s\npublications = 20\n[scenario]\nties = by-number";
     g_autoptr(RunResult) clean = run("latency = 20 ms", "hyparview\nnodes = 100", "flood", workload);
-    g_autoptr(RunResult) lossy = run("latency = 20 ms\nloss = 30 %\nconnection-timeout = 30 s",
-                                     "hyparview\nnodes = 100", "flood", workload);
+    g_autoptr(RunResult) lossy =
+        run("latency = 20 ms\nloss = 30 %\nconnection-timeout = 30 s", "hyparview\nnodes = 100", "flood", workload);
     g_assert_cmpfloat(metric_value(lossy, "delivery_ratio"), ==, 1);
     g_assert_cmpfloat(metric_value(lossy, "latency_mean_ms"), >, 1.2 * metric_value(clean, "latency_mean_ms"));
     g_assert_cmpfloat_with_epsilon(metric_value(lossy, "dropped_loss") / metric_value(lossy, "messages"), 0.3, 0.02);

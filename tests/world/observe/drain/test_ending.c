@@ -258,8 +258,8 @@ static void a_miss_is_final_if_no_answer_can_come(void)
     };
     for (size_t i = 0; i < G_N_ELEMENTS(rows); i++) {
         g_test_message("row %zu", i);
-        g_autoptr(World) world = staged_new("protocol.kind = mesh-pull;protocol.timeout = 2 s;protocol.announce = immediate",
-                                            rows[i].keys);
+        g_autoptr(World) world =
+            staged_new("protocol.kind = mesh-pull;protocol.timeout = 2 s;protocol.announce = immediate", rows[i].keys);
         staged_move_to(world, world->end);
         staged_give_last(world, 3);
 

@@ -285,8 +285,8 @@ static char *scenario_drawn(GRand *rand, uint32_t nodes)
     book.warmup = g_rand_int_range(rand, 0, 4) ? 0 : 300 * SIM_MS;
     book.once = !g_rand_int_range(rand, 0, 4);
     GString *text = g_string_new("");
-    g_string_append_printf(text, "[scenario]\nsettle = 0 s\nduration = 4 s\nwarmup = %d ms\n%s", (int)(book.warmup / SIM_MS),
-                           ONE_OF("", "deadline = 30 ms\n"));
+    g_string_append_printf(text, "[scenario]\nsettle = 0 s\nduration = 4 s\nwarmup = %d ms\n%s",
+                           (int)(book.warmup / SIM_MS), ONE_OF("", "deadline = 30 ms\n"));
     g_string_append_printf(text, "[network]\nlatency = uniform(5 ms, 80 ms)\n%s",
                            ONE_OF("", "jitter = uniform(0 ms, 90 ms)\n"));
     g_string_append_printf(text, "loss = %s\n", ONE_OF("0 %", "0 %", "5 %", "30 %"));

@@ -138,8 +138,9 @@ static void test_by_hand(void)
 /* The metrics count t = 3 and 4, and node 9 is down then.  The series have the warm-up too. */
 static void test_warmup_and_crash(void)
 {
-    g_autoptr(RunResult) result = run_text(
-        "[scenario]\nsettle = 0 s\nduration = 4 s\nwarmup = 3 s\n" TEN_NODES "[failure f]\nkind = crash\nnodes = 9\nat = 2.5 s\n", 0);
+    g_autoptr(RunResult) result = run_text("[scenario]\nsettle = 0 s\nduration = 4 s\nwarmup = 3 s\n" TEN_NODES
+                                           "[failure f]\nkind = crash\nnodes = 9\nat = 2.5 s\n",
+                                           0);
     IS("level_mean", 1 * 3.5);
     IS("level_max", 20);
     IS("ticks", 18 + 900);
@@ -150,12 +151,13 @@ static void test_warmup_and_crash(void)
 
 static void test_sets_and_ratios(void)
 {
-    g_autoptr(RunResult) result = run_text(
-        "[scenario]\nsettle = 0 s\nduration = 4 s\n" TEN_NODES "[nodes low]\nmembers = 0..3\n[nodes middle]\nmembers = 3..5\n"
-        "[metric each]\nof = ticks\nper = linked\n[metric twice]\nof = level_max\nper = each\n"
-        "[metric gain]\nof = level_max[nodes.others]\nper = level_max[nodes.middle]\n"
-        "[metric none]\nof = ticks\nper = duplicates\n[metric peak]\nof = level_max\nper = ticks\n",
-        0);
+    g_autoptr(RunResult) result =
+        run_text("[scenario]\nsettle = 0 s\nduration = 4 s\n" TEN_NODES
+                 "[nodes low]\nmembers = 0..3\n[nodes middle]\nmembers = 3..5\n"
+                 "[metric each]\nof = ticks\nper = linked\n[metric twice]\nof = level_max\nper = each\n"
+                 "[metric gain]\nof = level_max[nodes.others]\nper = level_max[nodes.middle]\n"
+                 "[metric none]\nof = ticks\nper = duplicates\n[metric peak]\nof = level_max\nper = ticks\n",
+                 0);
     IS("level_mean[nodes.low]", -1.5 * 2.5);
     IS("level_max[nodes.low]", 0);
     IS("level_mean[nodes.middle]", 2.5);
