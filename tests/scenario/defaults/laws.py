@@ -4,7 +4,8 @@
 
   calm     Without failures, loss or overload, reliable protocols deliver everything, and suspect nobody.
   swap     The same holds if upload and download are exchanged.
-  repair   Turning on `repair`, and then `recover`, does not lower the delivery ratio.
+  repair   Turning on `repair`, and then `recover`, does not lower the delivery ratio.  In a partition,
+           `repair` alone may.
   cut      Four times the drain does not raise the delivery ratio.
   idle     If half the drain gives the same deliveries, it gives the same payload cost; and "stayed up" is not empty
            merely because of the second half.
@@ -143,7 +144,9 @@ class Trial:
                     yield Violation(law, row, text, suspicions)
 
     def repair(self) -> Iterator[Violation]:
-        for without, row in ("plain", "repaired"), ("repaired", "recovering"):
+        # A connection resends after a partition, unless repair has ended it.  Then only `recover` gets the lost data.
+        better = "recovering" if "kind = partition" in self.scenario.failure else "repaired"
+        for without, row in ("plain", better), ("repaired", "recovering"):
             if row in self.rows and without in self.rows and (text := gain(self.given[row], self.given[without])):
                 yield Violation("repair", row, f"{text} for {without}")
 
