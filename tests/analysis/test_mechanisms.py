@@ -54,8 +54,8 @@ def classes_add_up() -> None:
 
 def longer_drain() -> None:
     """The last of 30 nodes in a chain is reached after 29 s, long after the first drain of `auto`."""
-    file = write("slow.ini", "[scenario]\nties = by-number\ncost-window = run\nreplications = 10\ndrain = auto\n[network]\nlatency = 1 s\n"
-                 "[overlay]\nkind = chain\nnodes = 30\n[protocol]\nkind = flood\n"
+    file = write("slow.ini", "[scenario]\nties = by-number\ncost-window = run\nreplications = 10\ndrain = auto\n"
+                 "[network]\nlatency = 1 s\n[overlay]\nkind = chain\nnodes = 30\n[protocol]\nkind = flood\n"
                  "[workload w]\nkind = publish\npublications = 1\n[failure c]\nkind = crash\nnodes = 27\n")
     check(run(file)("SELECT min(tries) FROM run_length")[0][0] > 1, "drain = auto repeats a slow chain")
     for source in file, "out":

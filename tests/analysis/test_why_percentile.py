@@ -5,8 +5,9 @@ import re
 
 from lab import check, end, near, run, text, write
 
-FILE = write("s.ini", "[scenario]\nreplications = 8\n[network]\nlatency = lognormal(50 ms, 1)\n[overlay]\nkind = kary-tree\n"
-             "arity = 3\nnodes = 40\n[protocol]\nkind = tree\n[workload w]\nkind = publish\npublications = 2\n"
+FILE = write("s.ini", "[scenario]\nreplications = 8\n[network]\nlatency = lognormal(50 ms, 1)\n"
+             "[overlay]\nkind = kary-tree\narity = 3\nnodes = 40\n[protocol]\nkind = tree\n"
+             "[workload w]\nkind = publish\npublications = 2\n"
              "[failure f]\nkind = crash\nnodes = 1\n[record]\ndeliveries = yes\n")
 
 latencies = sorted(value for value, in run(FILE, "-j", 1)(

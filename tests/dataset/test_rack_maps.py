@@ -54,7 +54,8 @@ for what, line in {"an escaped colon": "192.0.2.1=east\\:r1", "a blank for the =
                    "a continued key": "192.0.2.1=\\\n  east:r1", "a comment": "192.0.2.1=east:r1 # old"}.items():
     equal(rows(line + "\n192.0.2.2=east:r2\n"), HOSTS[:3], f"a line can have {what}")
 equal(rows("a=east:r#1\nb=east:r#2\n")[1:], ["a east r#1", "b east r#2"], "a # within a name begins no comment")
-says(0, "links", "addresses with ports are no racks", "topology", write("g.txt", "192.0.2.1 oak:80\n192.0.2.2 oak:80\n"))
+says(0, "links", "addresses with ports are no racks", "topology",
+     write("g.txt", "192.0.2.1 oak:80\n192.0.2.2 oak:80\n"))
 
 write("same.properties", "a=east:r1\nb=east:r2\nc=west:r1\n")
 equal(crashed_nodes("same.properties", "rack"), {1}, "racks with one name in two data centres fail apart")

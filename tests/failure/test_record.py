@@ -37,7 +37,8 @@ for keys in ("link-cut; links = 0-2", "link-down; target = 0-2", "link-loss; tar
              "loss; nodes = 4; loss = 50 %", "partition; nodes = 4, 5", "free-rider; nodes = 4",
              "delayer; nodes = 4; delay = 1 s", "spike; nodes = 4; extra = 1 s"):
     expect(f"{keys}: a failure outside the overlay has no period",
-           f"{OUTSIDERS}{CRASH}[failure idle] at = 2 s; kind = {keys}", delivery_ratio_failure=0, delivery_gap_max_ms=5020)
+           f"{OUTSIDERS}{CRASH}[failure idle] at = 2 s; kind = {keys}",
+           delivery_ratio_failure=0, delivery_gap_max_ms=5020)
 
 # The source sends to each node directly, so only the run shows whether a cut is used.
 DIRECT = STREAM + ("[overlay] nodes = 4; [protocol] kind = unicast; [failure real] kind = link-loss; target = 0-1; "

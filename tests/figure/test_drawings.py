@@ -164,7 +164,8 @@ check("broken link" in labels("overlay"), "and its links to them are marked")
 
 # ---- the repair of Plumtree ----
 
-PLUMTREE = ("[scenario]\nties = by-number\ncost-window = run\nreplications = 1\n[network]\nlatency = uniform(10 ms, 100 ms)\n"
+PLUMTREE = ("[scenario]\nties = by-number\ncost-window = run\nreplications = 1\n"
+            "[network]\nlatency = uniform(10 ms, 100 ms)\n"
             "[overlay]\nkind = hyparview\nnodes = 100\n[protocol]\nkind = plumtree\n"
             "[workload w]\nkind = publish\nduration = 10 s\ninterval = 200 ms\n"
             "[failure f]\nkind = crash\nfraction = 20 %\nat = 4 s\n[record]\nsequence = yes\n")

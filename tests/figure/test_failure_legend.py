@@ -8,7 +8,9 @@ BASE = (NETWORK + "[scenario]\nreplications = 1\n[overlay]\nkind = chain\nnodes 
         "[workload w]\nkind = publish\npublications = 20\n[plot t]\nx = time\ny = delivery_ratio\ncurves = case\n")
 CRASH = "failure.{0}.kind = crash\nfailure.{0}.nodes = 3\nfailure.{0}.at = {1} s\n"
 
-text("plot", write("s.ini", f"{BASE}[case early]\n{CRASH.format('x', 5)}[case late]\n{CRASH.format('y', 6)}"), "-o", "plots")
+file = write("s.ini", f"{BASE}[case early]\n{CRASH.format('x', 5)}[case late]\n{CRASH.format('y', 6)}")
+text("plot", file, "-o", "plots")
 figure = Path("plots/t.svg").read_text(encoding="utf-8")
-check("(early)" in figure and "(late)" in figure and ", then " not in figure, "the failures of two cases are alternatives")
+check("(early)" in figure and "(late)" in figure and ", then " not in figure,
+      "the failures of two cases are alternatives")
 end()

@@ -76,7 +76,8 @@ BOTH = STAR.replace("kind = attack", "kind = crash\nfraction = 20 %") + "[sweep]
 equal(crashed(BOTH), [(4,), (4,)], "one fraction for both kinds")
 for spare, ratio in ("", 1), ("spare = none\n", None):
     rows = metrics(STAR + "fraction = 20 %\n" + spare)
-    equal(rows[0][2] if rows[0][1] == "delivery_ratio" else None, ratio, f"the source with {spare.strip() or 'the defaults'}")
+    equal(rows[0][2] if rows[0][1] == "delivery_ratio" else None, ratio,
+          f"the source with {spare.strip() or 'the defaults'}")
 equal(crashed(STAR + "count = 21\n"), [(21,), (21,)], "a count that needs the source wins")
 INHERITED = BOTH.partition("[sweep]")[0] + "spare = source\n[variant a]\nfailure.f.kind = attack\n"
 equal(crashed(f"{INHERITED}failure.f.count = 10\n"), [(10,), (10,)], "count wins over an inherited fraction")

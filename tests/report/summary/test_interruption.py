@@ -264,6 +264,7 @@ def goals_need_a_recovery():
     back = SOMETIMES + "; recover-after = 2 s" + GOAL.format(metric, "le", 60000)
     equal(banyan("run", scenario(back), "-o", "out", "--fresh", "-j", 1).returncode, 0, "it holds if all recover")
 
+
 done = banyan("run", scenario(RELAY + GOAL.format("interruption_ms", "ge", 5000)), "-o", "out", "--fresh")
 equal(done.returncode, 0, "a lower bound meets a lower limit")
 
