@@ -54,10 +54,13 @@ for document in README.md .github/*.md $(find scenarios sim tests topologies -na
     outcome $? "$document: all files and functions exist"
 done
 
-awk '/^### / && !/^### Repeat (the runs|only the command)( of [0-9.]+)?$/ ||
-     /^\| / && !/^\| (`|if you use )/ { print "# " $0; found = 1 }
-     END { exit found }' sim/docs/details/corrections.md \
-    <(sed -n '/^## Corrected in 1\.[1-9]/,/^## Corrected in 1\.0\.0/p' .github/ARCHIVE.md)
+corrections() {
+    awk '/^###? / { within = /^### Corrected in / } within && !/^### /' .github/RELEASES.md
+    sed -n '/^## Corrected in 1\.[1-9]/,/^## Corrected in 1\.0\.0/p' .github/ARCHIVE.md
+}
+corrections | awk '/^####? / && !/^#+ Repeat (the runs|only the command)( of [0-9.]+)?$/ ||
+                   /^\| / && !/^\| (`|if you use )/ { print "# " $0; found = 1 }
+                   END { exit found }'
 outcome $? "each correction says what to repeat, and begins with a key or a command"
 
 for page in sim/docs/*.md sim/docs/details/*.md; do
@@ -100,7 +103,7 @@ cat "$scratch/missing"
 [ ! -s "$scratch/missing" ]
 outcome $? "the map of the source names every directory"
 
-! grep -h '^| `' sim/docs/details/corrections.md .github/ARCHIVE.md | sort | uniq -d | sed 's/^/# twice: /' | grep .
+! grep -h '^| `' .github/RELEASES.md .github/ARCHIVE.md | sort | uniq -d | sed 's/^/# twice: /' | grep .
 outcome $? "no correction is listed twice"
 
 .ci/install "${BANYAN:-./banyan}" "$scratch" /usr

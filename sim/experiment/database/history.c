@@ -25,9 +25,8 @@ char **history_notes(sqlite3 *db)
         int own = sqlite3_column_int(row, 1), all = sqlite3_column_int(row, 2);
         g_autofree char *runs =
             own < all ? g_strdup_printf("%d of these %d runs", own, all) : g_strdup("these results");
-        g_ptr_array_add(notes, g_strdup_printf("Version %s of Banyan computed %s; the release notes and "
-                                               "docs/details/corrections.md list what has changed since, and "
-                                               "'run --update' repeats the runs with version %s.",
+        g_ptr_array_add(notes, g_strdup_printf("Version %s of Banyan computed %s; the release notes list what has "
+                                               "changed since, and 'run --update' repeats the runs with version %s.",
                                                version, runs, BANYAN_VERSION));
     }
 

@@ -199,14 +199,14 @@ static void append_limits(GString *note, const Comparison *comparison)
         g_string_append_printf(note, "new or edited runs, or runs on sockets (%s); nor ", runs);
     }
     g_string_append(note, "new metrics, time series, histograms, intervals, figures or analyses; "
-                          "docs/details/corrections.md lists their corrections\n");
+                          "the release notes list their corrections\n");
 }
 
 static void print_not_compared(const char *version, const char *reason)
 {
-    g_printerr("note: the results were not compared with those of %s, because %s; docs/details/corrections.md lists "
-               "the corrections\n",
-               version, reason);
+    g_printerr(
+        "note: the results were not compared with those of %s, because %s; the release notes list the corrections\n",
+        version, reason);
 }
 
 static void print_comparison(const Comparison *comparison)

@@ -88,7 +88,7 @@ def kinds_of_change():
     of_another_version(BASE, "DELETE FROM metric WHERE name = 'hops_mean'")
     done = run(BASE, "r", "--update")
     equal(verdict(done.stderr), (0, 6, {}), "a new metric is no difference")
-    check(all(word in done.stderr for word in ("1.2.0", "intervals", "corrections.md")), "the limits are named", done)
+    check(all(word in done.stderr for word in ("1.2.0", "intervals", "release notes")), "the limits are named", done)
     equal(verdict(run(BASE, "r", "--update").stderr), None, "the verdict comes once")
 
     of_another_version(BASE, """UPDATE metric SET value = value + run WHERE name = 'messages' AND run IN (2, 5, 3);

@@ -100,7 +100,7 @@ check("default  64, or the packets of 30 s" in text("explain", "buffer"), "and a
 # The key `defaults`
 for value in 1, 2, 4:
     done = banyan("check", scenario(PLAIN, f"scenario.defaults = {value}"))
-    check(done.returncode == 2 and "s.ini:3: [scenario] defaults" in done.stderr and "release notes" in done.stderr,
+    check(done.returncode == 2 and "s.ini:3: [scenario] defaults" in done.stderr and "UPGRADING.md" in done.stderr,
           f"defaults = {value} is an error", done.stderr)
 with_line, without = (Result(scenario(TREE, CRASH, line), "--strict") for line in ("scenario.defaults = 3", ""))
 check(re.search("^note: .*defaults: has no effect", with_line.notices, re.M), "defaults = 3 gets a note",
