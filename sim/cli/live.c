@@ -56,7 +56,7 @@ const Command command_live = {
                "For a scenario with remote procedure calls, sockets or queues, and without a [workload], the page "
                "shows a sequence chart. Let a process, a host or a link fail, and see how the messages change. Try "
                "'banyan live scenarios/ipc/rpc-server-crash.ini'; 'banyan examples' copies that file.\n\n"
-               "Only browsers on this machine can open the page, unless --listen names an address of this machine. In "
-               "that case, anyone who knows the printed address can take part.",
+               "Only browsers on this machine can open the page, unless --listen names an address of this machine.  "
+               "Then anyone who knows the printed address can take part.",
     .options = options, .least = 0, .most = 1, .run = run,
 };

@@ -110,7 +110,7 @@ const Command command_tune = {
                "confidence interval does.  A goal of exactly 0 or 100 % is met if no run misses it.  An [expect] with "
                "`of` or `where` applies only to the matching settings, and a setting without any goal cannot win.  A "
                "limit on a percentile counts a miss as never arriving.  Another goal on a metric that counts only some "
-               "cases, such as a mean latency, also requires that it covers 90 % of the cases (99 % for a maximum), "
+               "observations, such as a mean latency, also requires that it covers 90 % of them (99 % for a maximum), "
                "unless another [expect] sets that share.\n\n"
                "Each setting gets 3 runs; then only the cheapest that can still win get more, up to replications-max.  "
                "At least 400 runs with new seeds confirm the winner, unless its results are exact, or replications-max "

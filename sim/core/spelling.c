@@ -317,7 +317,7 @@ static char *similar_pair_note(const char *one, const char *other)
     g_autofree char *first = name_folded(one);
     g_autofree char *second = name_folded(other);
     return g_strdup_printf("%s and %s %s, and %s", one_shown, other_shown,
-                           strcmp(first, second) == 0 ? "differ only in case" : "are nearly equal", remedy);
+                           strcmp(first, second) == 0 ? "differ only in capitals" : "are nearly equal", remedy);
 }
 
 char *names_similar_note(char *const *names, size_t count)

@@ -11,7 +11,7 @@ const Overlay overlay_chain = {
     .variant = {
         .name = "chain",
         .summary = "0 - 1 - 2 - ...: every node has one child",
-        .source = "worst case of a tree; no paper",
+        .source = "the deepest possible tree; no paper",
     },
     .depth = depth, .parent = parent,
 };

@@ -101,7 +101,7 @@ answer = ask("tune", reach)
 equal(answer["best"]["point"], {"protocol.fanout": 7}, "publications that never get so far count against the goal")
 check(answer["settings"][1]["cases"]["mean"] < 0.9, "the JSON gives their share", answer)
 check("cases" not in answer["settings"][3], "but only where it decides", answer)
-says(0, "reach_99_ms counts only some cases, and its goal needs 90 % of them; fanout = 4 has", "the text, too",
+says(0, "reach_99_ms leaves out misses, and its goal needs a coverage of 90 %; fanout = 4 has", "the text, too",
      "tune", reach)
 lenient = write("lenient.ini", REACH + "[expect share]\nmetric = reach_99_share\nop = ge\nvalue = 5 %\n")
 equal(ask("tune", lenient)["best"]["point"], {"protocol.fanout": 4}, "unless another goal names the share")

@@ -84,7 +84,7 @@ equal((found["delivery_ratio"], found["tried_all"]), (15 / 29, True), "one crash
 below = 2 * 14 + 4 * 6 + 8 * 2
 check(abs(found["random"] - (1 - below / 30 / 29)) < 1e-12, "the mean of all single crashes", found)
 says(0, "100.0 92.2 51.7 node ", "the table", "worst", tree, "--crash", 1)
-says(0, "a worse case may exist", "a search says that it is one", "worst", tree, "--crash", 1, "--runs", 10)
+says(0, "a worse one may exist", "a search says that it is one", "worst", tree, "--crash", 1, "--runs", 10)
 with open("results/s-worst/worst.svg", encoding="utf-8") as picture:
     check("<svg" in picture.read(), "the overlay is drawn")
 equal(ask("worst", tree, "--cut", 3, "-j", 1), ask("worst", tree, "--cut", 3, "-j", 2), "equal with 1 and 2 workers")

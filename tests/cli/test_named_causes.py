@@ -32,7 +32,7 @@ for keys, is_forbidden in (("preset = go; d = 1; d-low = 1; d-out = 0", True),
     said = " ".join((done.stdout + done.stderr).split())
     check(done.returncode == 0 and ("not allow" in said) == is_forbidden, f"the rule on {keys}", said)
 
-says(0, "in the worst case: the failure 'wan' stopped no message", "a note of worst says which run it concerns",
+says(0, "with the worst choice: the failure 'wan' stopped no message", "a note of worst says which run it concerns",
      "worst", scenario(TREE + "[failure wan] kind = link-cut; links = 3-7..8"), "--crash", 1, "--domains", 10)
 
 text("run", scenario(TREE + "[sweep] overlay.arity = 2, 3"), "--fresh")

@@ -148,7 +148,7 @@ tells(2, f"{TABLE}{CRASH}nodes = west", "nodes", "write place(west)")
 tells(2, f"[nodes edge] members = 1..2; {CRASH}nodes = edge", "nodes", "write nodes(edge)")
 tells(2, f"{TABLE}{CRASH}nodes = h-99", "nodes", "unknown node 'h-99'")
 
-for racks, note in (("r1 R1 r2", "r1 and R1 differ only in case"), ("r1  r2", "such a node is a separate domain"),
+for racks, note in (("r1 R1 r2", "r1 and R1 differ only in capitals"), ("r1  r2", "such a node is a separate domain"),
                     ("r1 #N/A #N/A", "'#N/A' is read as the name of a domain")):
     write("typed.csv", "name,rack\n" + "".join(f"h{v},{rack}\n" for v, rack in enumerate(racks.split(" "))))
     says(0, note, f"the racks {racks} get a note", "check", "--strict",

@@ -73,7 +73,7 @@ def percentiles() -> None:
     equal(values([simulate(RPC, "network: loss = 100 %")], *TIMES, "completion_growing"), [(None,) * 5],
           "without an item, there is no time and no trend")
     simulate(RPC, "sweep: network.loss = 0 %, 100 %")
-    check(has_mark("no case", "completion_growing"), "its cell gives that reason")
+    check(has_mark("no event", "completion_growing"), "its cell gives that reason")
 
 
 def rates() -> None:

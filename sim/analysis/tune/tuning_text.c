@@ -198,7 +198,7 @@ static const char *verdict_of(const Tuning *tuning, const Candidate *setting)
     if (setting->endless)
         return "runs lack a value";
     if (setting->state == CANDIDATE_MISSES && setting->cases.count)
-        return "too few cases";
+        return "covers too little";
     if (tuning_cost_is_open(setting))
         return "cost incomplete";
     if (setting == tuning->best && setting != tuning->unproven)
@@ -363,7 +363,7 @@ static void add_cases(Document *document, const Tuning *tuning)
 
     g_autofree char *name = name_of(tuning, last), *share = measure_value("delivery_ratio", last->cases.value);
     g_autofree char *metric = table_clean(last->goal->metric);
-    document_note(document, "", "%s counts only some cases, and its goal needs %.0f" NO_BREAK "%% of them; %s has %s.",
+    document_note(document, "", "%s leaves out misses, and its goal needs a coverage of %.0f" NO_BREAK "%%; %s has %s.",
                   metric, 100 * expectation_cases(last->goal->metric), name, share);
 }
 

@@ -140,7 +140,7 @@ static void add_findings(Document *document, const WorstAnswer *answer)
     add_ratio_column(table, answer, "no added");
     add_ratio_column(table, answer, "random");
     add_ratio_column(table, answer, "worst");
-    table_add_column(table, (TableColumn){ .align = 'l', .is_prose = true }, "the worst case");
+    table_add_column(table, (TableColumn){ .align = 'l', .is_prose = true }, "the worst choice");
 
     for (uint32_t v = 0; v < answer->plan->variant_count; v++) {
         const Worst *worst = &answer->found[v];
@@ -160,7 +160,7 @@ static void add_repetitions(Document *document, const WorstAnswer *answer)
     g_autoptr(Table) table = table_of_variants(answer->plan);
     add_ratio_column(table, answer, "random");
     add_ratio_column(table, answer, "the same");
-    table_column(table, 'l', "the worst case", "");
+    table_column(table, 'l', "the worst choice", "");
 
     for (uint32_t v = 0; v < answer->plan->variant_count; v++) {
         const Worst *worst = &answer->found[v];
@@ -175,9 +175,9 @@ static void add_repetitions(Document *document, const WorstAnswer *answer)
     if (!table_rows(table))
         return;
 
-    document_table(document, "The worst case again, with new random seeds for the protocol", g_steal_pointer(&table));
+    document_table(document, "The worst choice again, with new random seeds for the protocol", g_steal_pointer(&table));
     document_note(document, "",
-                  "A worst case is a weak spot if it still does more harm than random failures with the new seeds.");
+                  "A worst choice is a weak spot if it still does more harm than random failures with the new seeds.");
 }
 
 /* Only one run has the overlay of the search.  The command works with and without the section in the file. */
@@ -211,7 +211,7 @@ static void add_section(Document *document, const WorstAnswer *answer, uint32_t 
     const Plan *plan = answer->plan;
     g_autofree char *name =
         plan->variant_count > 1 ? g_strdup_printf(" of \"%s\"", plan_variant_label(plan, variant)) : g_strdup("");
-    document_title(document, "The worst case%s, as a section for the scenario", name);
+    document_title(document, "The worst choice%s, as a section for the scenario", name);
     document_code(document, answer->found[variant].section);
     document_note(document, "", "The result holds for replication %u. In others, the same failures can do less harm.",
                   answer->replication);
@@ -224,7 +224,7 @@ static void add_section(Document *document, const WorstAnswer *answer, uint32_t 
         return;
     }
 
-    g_autofree char *purpose = g_strconcat("repeat the worst case", name, NULL);
+    g_autofree char *purpose = g_strconcat("repeat the worst choice", name, NULL);
     g_autofree char *command = repeat_command(answer, variant);
     document_command(document, purpose, "%s", command);
 }
@@ -236,12 +236,12 @@ static void explain_search(Document *document, const WorstAnswer *answer)
 
     g_autofree char *complete = variants_that(answer, is_complete);
     if (complete)
-        document_note(document, "", "All choices were tried%s, so this replication has no worse case.", complete);
+        document_note(document, "", "All choices were tried%s, so this replication has no worse one.", complete);
 
     g_autofree char *incomplete = variants_that(answer, may_be_worse);
     if (incomplete)
         document_note(document, "",
-                      "Only some choices were tried%s, so a worse case may exist. A larger --runs tries more.",
+                      "Only some choices were tried%s, so a worse one may exist. A larger --runs tries more.",
                       incomplete);
 
     uint32_t too_large = 0;

@@ -16,7 +16,7 @@ static void add_row(GString *page, const char *prefix, const MetricName *metric)
 
     const MetricCases *cases = metric_cases(metric);
     if (cases)
-        g_string_append_printf(page, ".  Share of cases included: `%s`", cases->share);
+        g_string_append_printf(page, ".  Share that it covers: `%s`", cases->share);
     g_string_append(page, " |\n");
 }
 
@@ -75,7 +75,7 @@ static void add_others(GString *page, bool of_protocols)
 void reference_metrics(GString *page)
 {
     g_string_append(page, "# Metrics\n\nA metric with the unit % is stored as a number from 0 to 1.  If a metric "
-                          "counts only some cases, reports say so when their share is small.\n");
+                          "counts only some observations, reports say so when their share is small.\n");
 
     for (guint i = 0; metrics[i]; i++) {
         add_heading(page, metrics[i]->variant.name, &metrics[i]->variant);

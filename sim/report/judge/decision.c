@@ -31,10 +31,11 @@ const char *obstacle_reason(Obstacle obstacle)
     static const char *const reasons[] = {
         [OBSTACLE_UNFINISHED] = "a value is a lower bound, or never ends",
         [OBSTACLE_NO_PAIR] = "no pair of runs has both values",
-        [OBSTACLE_STAR] = "one of the two values leaves out some cases",
+        [OBSTACLE_STAR] = "one of the two values leaves out some observations",
         [OBSTACLE_LESS_WORK] = "the variant with the higher rate completes less",
         [OBSTACLE_CATCH_UP] = "only one of the two also delivers to restarted nodes, which takes longer",
-        [OBSTACLE_MISSES] = "the smaller percentile leaves out more cases, and might lose its lead if these counted",
+        [OBSTACLE_MISSES] =
+            "the smaller percentile leaves out more observations, and might lose its lead if these counted",
         [OBSTACLE_LENIENT] = "the smaller interruption may come only from a more generous limit of lateness",
         [OBSTACLE_SHORTER_STREAM] =
             "the smaller interruption is still growing, and its stream ends sooner after the failure",

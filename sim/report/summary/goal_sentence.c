@@ -159,7 +159,7 @@ static void append_coverage(const Sentence *sentence, const Stretch *stretch)
     if (is_delivery_ratio(cases_of(goal_at(sentence, verdict_at(stretch, stretch->first)->goal)->metric)))
         g_string_append_printf(stretch->out->text, " only for the %s" NO_BREAK "%% that arrive", range);
     else
-        g_string_append_printf(stretch->out->text, " only for %s" NO_BREAK "%% of the cases", range);
+        g_string_append_printf(stretch->out->text, " only for %s" NO_BREAK "%% of the observations", range);
 }
 
 /* Appends what qualifies the verdict. */

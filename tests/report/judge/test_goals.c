@@ -115,7 +115,7 @@ static const struct {
       "delivery_ratio: 0.5; latency_mean_ms: 5; row b; latency_mean_ms: 5; delivery_ratio: 0.9" EXACT, true, NULL },
     { GOAL(latency_mean_ms, le, 9), "row b; latency_mean_ms: 5; delivery_ratio: 0.89", true, "only 89 %" },
     { GOAL(latency_mean_ms, le, 9) SWEEP, AT(b, 4) COVERS(0.8) AT(b, 5) COVERS(0.57), true,
-      "57 % of the cases (variant b, nodes = 5); add" },
+      "57 % of the observations (variant b, nodes = 5); add" },
     { GOAL(latency_mean_ms, le, 9) SWEEP, AT(b, 4) COVERS(0.5) AT(b, 5) COVERS(0.5), true, "nodes = 4" },
     { GOAL(latency_mean_ms, le, 9) ";[expect f];of = b;" GOAL(delivery_ratio, ge, 0.5), "row b;" COVERS(0.5) EXACT,
       true, NULL },

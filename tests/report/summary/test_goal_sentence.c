@@ -130,7 +130,7 @@ static void a_latency_names_the_share_that_it_covers(void)
         { AT(a, 4) MET "delivery_ratio: 0.9*3" AT(a, 5) JUST_MET "delivery_ratio: 0.8*3" FAST,
           "*: met throughout only for the 80.0 to 90.0 % that arrive (at worst 98.0* ms at nodes = 5; not proven at 5)." },
         { "completion_mean_ms: 5*3; completed_ratio: 0.5*3" GOAL(e, completion_mean_ms, le, 9),
-          "*: met only for 50.0 % of the cases (*" },
+          "*: met only for 50.0 % of the observations (*" },
     };
     EACH_ROW (row, rows)
         check_description(row, describe);

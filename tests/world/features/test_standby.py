@@ -93,7 +93,7 @@ def verdicts():
           "rivals that skip the same publications are ranked", alike)
     check("the source is down when publications are due" in alike, "and the answer says what is left out", alike)
     says(0, "source was down for 3 of 20 publications", "and so does the summary", "run", scenario(rivals), "-j", 1)
-    says(0, "not ranked (cases left out)", "a longer wait for the standby leaves out more", "compare",
+    says(0, "not ranked (observations left out)", "a longer wait for the standby leaves out more", "compare",
          scenario(rivals + "; workload.w.takeover-after = 5 s"), "-j", 1)
 
 
