@@ -275,7 +275,7 @@ static void wrong_files_are_refused_with_their_line(void)
     }
 }
 
-/* Nearly all of 9 million pairs are missing.  tests/bench/ratios measures the time. */
+/* Nearly all of 9 million pairs are missing.  tests/bench/survey measures the time. */
 static void sparse_lists_are_completed(void)
 {
     GString *text = g_string_new(NULL);
