@@ -35,6 +35,8 @@ static GoalRow judge_goal(const Plan *plan, guint index, const Samples *samples,
         return (GoalRow){ OUTCOME_NO_VALUE, true, index, NAN };
 
     bool is_proven = proof_in_row(goal, samples, &verdict);
+    if (verdict.lacks_source)
+        return (GoalRow){ OUTCOME_NO_SOURCE, true, index, NAN };
     if (!verdict.holds) {
         bool is_within_limit = expectation_holds(&verdict.goal, verdict.judged.value);
         return (GoalRow){ is_within_limit ? OUTCOME_UNENDED : OUTCOME_MISSED, is_proven, index, NAN };

@@ -10,7 +10,8 @@ typedef enum {
     OUTCOME_MET_SO_FAR,  /* by a latency that keeps growing under overload */
     OUTCOME_MET_IN_PART, /* by a metric that counts too few of its cases */
     OUTCOME_NO_VALUE,
-    OUTCOME_UNENDED, /* the value is within the limit, but its period has not ended */
+    OUTCOME_NO_SOURCE, /* the value is within the limit, but the stream has died (source_goal.h) */
+    OUTCOME_UNENDED,   /* the value is within the limit, but its period has not ended */
     OUTCOME_MISSED,
 } GoalOutcome;
 
