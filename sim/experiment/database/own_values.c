@@ -66,7 +66,7 @@ OwnValues *own_values_find(sqlite3 *db)
     for (guint i = 0; i < values->additions->len; i++) {
         const Addition *addition = values->additions->pdata[i];
         const char *table = table_of(addition->table);
-        if (addition->kind != ADDED_COLUMN || !table)
+        if (addition->kind != ADDED_COLUMN || !table || g_str_equal(table, "percentile")) /* no run replaces its rows */
             continue;
 
         FilledColumn filled = { addition, table, keys_with_values(db, addition) };

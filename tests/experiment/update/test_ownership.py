@@ -161,6 +161,15 @@ def additions_to_the_database():
           [[(2,)]] * 2, "Banyan's own tables need no copy")
 
 
+def column_of_percentiles():
+    run(STAR, "r")
+    alter("r", "ALTER TABLE percentile ADD COLUMN note; UPDATE percentile SET note = metric")
+    (rows,), = query("r")("SELECT count(*) FROM percentile")
+    equal(run(STAR, "r", "--replications", 3).returncode, 0, "a column in the table percentile allows more runs")
+    check(rows and query("r")("SELECT count(*) FROM percentile WHERE note = metric AND n = 3") == [(rows,)],
+          "and keeps its values when the percentiles are pooled anew")
+
+
 each_in_its_directory([familiar_names, long_trace, inputs, linked_database, pipes, read_error, empty_images,
-                       additions_to_the_database], with_python=[])
+                       additions_to_the_database, column_of_percentiles], with_python=[])
 end()
