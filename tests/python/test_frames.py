@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The package: graphs, parameters, types of keys, stored plug-ins, and the columns of nodes."""
 import contextlib
+import gzip
 import io
 import json
 import os
@@ -327,6 +328,19 @@ written = json.loads(pathlib.Path("tail/summary.json").read_text())["variants"][
 equal([*summary.loc[["latency_p90_ms", "percentile(90 %)"], "mean"], written], [stored] * 3,
       "the summary has the pooled percentile of SQL and JSON")
 check(abs(banyan.load("tail")["latency_p90_ms"].mean() - stored) > 1, "and the runs keep their own")
+
+for name in "sweep", "calls":
+    shutil.copytree(f"{lab.HERE}/../released/1.9.0/{name}", f"old-{name}")
+    packed = pathlib.Path(f"old-{name}/results.db.gz")
+    packed.with_suffix("").write_bytes(gzip.decompress(packed.read_bytes()))
+
+loaded = banyan.load("old-sweep", "summary").query("metric == 'latency_p90_ms'")["mean"]
+rows = lab.ask("run", "old-sweep", "--metric", "latency_p90_ms")["variants"]
+check(numpy.allclose(loaded, [row["metrics"]["latency_p90_ms"]["mean"] for row in rows]),
+      "the summary of earlier results has the pooled percentiles of the command line", loaded)
+with contextlib.redirect_stderr(io.StringIO()) as notes:
+    banyan.load("old-calls", "summary")
+check("rpc_latency_p99_ms" in notes.getvalue(), "and names those without a histogram", notes.getvalue())
 
 with tarfile.open(backend.build_sdist(".")) as archive:
     archive.extractall("source")

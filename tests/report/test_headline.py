@@ -131,7 +131,7 @@ def pooled_costs():
     check(math.isclose(float(row.get("pooled_difference", 0)), wanted), "the CSV has it too", row)
     shown = text("compare", "out", "--details")
     has(shown, rf" \+{wanted:.2f} ", "compare prints the difference of the values that it prints")
-    has(shown, "means of 5 runs", "the head says that percentiles are means")
+    has(shown, "; 5 runs", "the head has the number of runs, and calls no pooled value a mean")
 
 
 def earlier_results():

@@ -301,6 +301,10 @@ Document *sensitivity_screen(const Sensitivity *sensitivity)
         else
             has_bounds |= answer->has_bounds;
 
+        if (metric_text(measure_find(answer->metrics[0]), METRIC_PERCENTILE))
+            document_note(document, "",
+                          "These values are means of the runs' percentiles; \"banyan run\" pools the runs.");
+
         /* Without a share of the cases, no single value has a mark. */
         if (caveat_sentence(answer->metrics[0]) && !metric_cases(measure_find(answer->metrics[0])))
             document_note(document, "", "%s", caveat_sentence(answer->metrics[0]));

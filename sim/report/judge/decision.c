@@ -36,6 +36,7 @@ const char *obstacle_reason(Obstacle obstacle)
         [OBSTACLE_CATCH_UP] = "only one of the two also delivers to restarted nodes, which takes longer",
         [OBSTACLE_MISSES] =
             "the smaller percentile leaves out more observations, and might lose its lead if these counted",
+        [OBSTACLE_FEWER_CASES] = "the smaller maximum covers fewer deliveries, and its 99th percentile does not lead",
         [OBSTACLE_LENIENT] = "the smaller interruption may come only from a more generous limit of lateness",
         [OBSTACLE_SHORTER_STREAM] =
             "the smaller interruption is still growing, and its stream ends sooner after the failure",

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "report/judge/winner.h"
 
+#include <string.h>
+
 #include "core/metric_text.h"
 #include "report/judge/departures.h"
 #include "report/judge/flaw.h"
@@ -137,11 +139,31 @@ static bool lead_comes_from_misses(const Samples *samples, const char *metric, R
     return !(lead->value > 0 && (estimate_is_constant(lead) || finding_is_significant(&race)));
 }
 
-/* A smaller cost, interruption or percentile can have another cause than a better protocol. */
+/* A maximum grows with the number of deliveries.  So a row with fewer must also lead in the 99th percentile. */
+static bool lead_comes_from_fewer_cases(const Samples *samples, const char *metric, RowId winner, RowId rival)
+{
+    if (measure_find(metric) != measure_find("latency_max_ms") || !measure_is_built_in(metric))
+        return false;
+
+    const char *part = strchr(metric, '[');
+    g_autofree char *count = g_strconcat("deliveries", part, NULL), *tail = g_strconcat("latency_p99_ms", part, NULL);
+    double own = samples_value(samples, winner.variant, winner.point, count);
+    int p99 = samples_find(samples->metrics, tail);
+    if (p99 < 0 || own >= CAVEAT_FULL_COVERAGE * samples_value(samples, rival.variant, rival.point, count))
+        return false;
+
+    Finding lead =
+        finding_of_rows(DIFFERENCE_REPORTED, samples, (RowPair){ .other = winner, .base = rival }, (guint)p99);
+    return !(lead.paired.difference.value < 0 && finding_excludes_zero(&lead));
+}
+
+/* A smaller cost, interruption, percentile or maximum can have another cause than a better protocol. */
 static Obstacle obstacle_of_lead(const Samples *samples, const char *metric, RowId low, RowId high)
 {
     if (cost_omits_traffic(samples, low, metric))
         return OBSTACLE_OMITS_TRAFFIC;
+    if (lead_comes_from_fewer_cases(samples, metric, low, high))
+        return OBSTACLE_FEWER_CASES;
     if (!is_interruption(metric))
         return lead_comes_from_misses(samples, metric, low, high) ? OBSTACLE_MISSES : OBSTACLE_NONE;
     if (lead_has_shorter_stream(samples, low, high))

@@ -32,7 +32,7 @@ GArray *setup_definitions(const Samples *samples, const GArray *variants);
 /* Says what a failure does, but not when, such as "20 % of the nodes crash"; NULL if its kind varies.  Free the text. */
 char *setup_failure_name(const Samples *samples, const GArray *variants, const GArray *points, const char *title);
 
-/* Such as "means of 10 runs". */
+/* Such as "10 runs". */
 char *setup_runs(const Samples *samples);
 
 /* Returns the line (char *) of each variant; none if there is only one. */

@@ -119,11 +119,14 @@ static bool add_nodes_hit(Description *setup, const Section *section, const Vari
     if (isnan(hit.min))
         return false;
 
+    Range tenths = { round(10 * hit.min) / 10, round(10 * hit.max) / 10 };
     setup->is_singular = hit.min == 1 && hit.max == 1;
     if (hit.min == round(hit.min) && hit.max == round(hit.max))
         phrase_count(setup, may_lack_targets(setup, section) ? "up to " : "", hit, "node");
     else
-        phrase_range(setup, "", hit, "nodes on average");
+        phrase_range(setup, "", hit.min < 1 ? hit : tenths, "nodes on average");
+    if (g_strcmp0(description_shared(setup, section->title, "nodes"), "all") == 0)
+        description_tell(setup, section->title, "nodes");
     if (count)
         description_tell(setup, section->title, count->name);
     return true;

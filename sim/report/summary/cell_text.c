@@ -9,6 +9,7 @@
 #include "report/stored/account.h"
 #include "report/stored/headline.h"
 #include "report/stored/work.h"
+#include "scenario/own/time_metrics.h"
 #include "scenario/rare_counts.h"
 
 /* ---- units ---- */
@@ -94,7 +95,7 @@ char *cell_heading(const Samples *samples, const char *metric, Scale scale)
     g_autofree char *total = rare_count_companion(metric);
     const char *model = model_prefix(samples, total ? total : metric);
     g_autofree char *object = model ? g_strdup(model) : measure_object(metric);
-    g_autofree char *label = measure_label(base);
+    g_autofree char *label = time_metric_find(metric) ? g_strdup(measure_find(metric)->label) : measure_label(base);
     const char *own_heading = work_heading(samples, metric);
     if (!own_heading)
         own_heading = metric_text(measure_find(metric), METRIC_HEADING);

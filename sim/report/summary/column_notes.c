@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The footnotes on the marks and words in the cells of a table. */
 #include "report/judge/survivor_bias.h"
+#include "report/stored/absence.h"
 #include "report/summary/summary_private.h"
 
 /* The marks of all rows, and of these columns (SummaryColumn *). */
@@ -21,6 +22,9 @@ static void columns_explain_words(const Summary *summary, const GPtrArray *colum
         for (guint row = 0; row < summary->rows->len; row++) {
             const SummaryCell *cell = summary_cell(column, row);
             const SummaryRow *id = summary_row(summary, row);
+            if (cell->is_empty && column->marks & 1U << MARK_ABSENCE && g_str_equal(cell->value, ABSENCE_SOURCE))
+                continue; /* the note on the star says it */
+
             if (cell->is_empty)
                 glossary_explain_empty(summary->samples, id->variant, id->point, column->metric, cell->value,
                                        footnotes);
@@ -134,7 +138,13 @@ static void explain_missing_runs(const Summary *summary, const GPtrArray *column
 
 void columns_explain(const Summary *summary, const GPtrArray *columns, guint *earlier, GPtrArray *footnotes)
 {
+    const guint omissions = 1U << MARK_ABSENCE | 1U << MARK_DELIVERED_ONLY;
     guint marks = marks_of_table(summary, columns);
+    if ((marks & MARKS_STARRED) == omissions && (*earlier & omissions) == omissions) {
+        notices_add_footnote(footnotes, "*", "The value leaves out publications or missed deliveries, as above.");
+        marks &= ~omissions;
+    }
+
     for (guint mark = 0; mark < MARK_COUNT; mark++)
         if (*earlier & 1U << mark && !*summary_symbols(1U << mark))
             marks &= ~(1U << mark);

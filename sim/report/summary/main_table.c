@@ -16,7 +16,7 @@ static const SummaryTable *first_table(const Summary *summary)
 Document *summary_main_table(const Summary *summary)
 {
     g_autofree char *setup = setup_caption(summary->samples, NULL, NULL);
-    g_autofree char *caption = g_strdup_printf("%c%s. %s", g_ascii_toupper(*summary->runs), summary->runs + 1, setup);
+    g_autofree char *caption = g_strdup_printf("%s. %s", summary->runs, setup);
 
     Document *document = document_new();
     summary_add_table(document, summary, first_table(summary), true);

@@ -181,7 +181,7 @@ class User:
 
         before = self.copies(), runs_in(self.results)
         again = start(self.directory, *words).communicate()[0]
-        heading = re.compile(r"\w+: \d+\snodes; means of \d+\sruns")
+        heading = re.compile(r"\w+: \d+\snodes; \d+\sruns")
         assert heading.search(again)[0] == heading.search(screen)[0], f"another study: {words}"
         assert before == (self.copies(), runs_in(self.results)), f"other runs: {words}"
         self.seen["followed advice"] += 1

@@ -41,8 +41,16 @@ for part, status in ("w", 3), ("other", 0):
         file.write(f"[expect all]\nmetric = delivery_ratio[workload.{part}]\nop = eq\nvalue = 1\n")
     equal(banyan("run", two, "--fresh").returncode, status, f"the stream of workload {part} is judged by itself")
 
-dead = scenario(STREAM + ALL_CRASH + expectations([("delivery_ratio", "ge", "99 %"), STRICT[0]]))
-says(3, "no source was up for 65 % of the publications", "`run` gives the reason", "run", dead, "--fresh")
+DEAD = STREAM + ALL_CRASH + expectations([("delivery_ratio", "ge", "99 %"), STRICT[0]])
+says(3, "no source was up for 65 % of the publications", "`run` gives the reason", "run", scenario(DEAD), "--fresh")
+
+cases = scenario(STREAM + "source = 0; [overlay] kind = chain; [failure f] kind = crash; at = 6.5 s; nodes = 1; "
+                 "[case inner] [case all] failure.f.nodes = all; ")
+screen = " ".join(banyan("run", cases, "--fresh").stdout.split())
+equal([screen.count(words) for words in ("5 nodes crash", "source was down", "nodes = all")], [1, 1, 0],
+      "the screen says each fact once")
+
+dead = scenario(DEAD)
 for command in "tune", "choose":
     says(3, "keep a source", f"`{command}` finds no setting, and names the remedy", command, dead, "--fresh")
 end()

@@ -75,6 +75,7 @@ static void a_winner_needs_a_significant_difference(void)
     TAIL("completion_p99_ms", "completed_ratio: " #done, "completion", fast, slow, others)
 #define OF_SET(count, fast, slow, others) \
     TAIL("latency_p99_ms[nodes.x]", "delivery_ratio[nodes.x]: " #count, "latency[nodes.x]", fast, slow, others)
+#define MAXIMUM(most, p99, count) "latency_max_ms: " #most "*5; latency_p99_ms: " #p99 "*5; deliveries: " #count "*5"
 #define OVERLOADED "; overloaded_nodes: 1"
 
 static const struct {
@@ -100,6 +101,11 @@ static const struct {
 
     { "latency_p99_ms: 1" B "latency_p99_ms: 2" OVERLOADED, OBSTACLE_TOO_GOOD },
     { "latency_p99_ms: 1" OVERLOADED B "latency_p99_ms: 2", OBSTACLE_UNFINISHED },
+
+    { MAXIMUM(5, 3, 50) B MAXIMUM(6, 3, 100), OBSTACLE_FEWER_CASES },
+    { MAXIMUM(5, 2, 50) B MAXIMUM(6, 3, 100), OBSTACLE_NONE },
+    { MAXIMUM(5, 3, 100) B MAXIMUM(6, 3, 100), OBSTACLE_NONE },
+    { MAXIMUM(6, 3, 50) B MAXIMUM(5, 3, 100), OBSTACLE_NONE },
 
     { MISSES_TWO(10, 19) B MISSES_NONE(20), OBSTACLE_NONE },
     { MISSES_TWO(10, 20) B MISSES_NONE(20), OBSTACLE_MISSES },

@@ -77,11 +77,11 @@ def variant_lines() -> None:
     equal({name: re.findall(r"[\d.]+ \w+", line) for name, line in lines_of(shown).items()},
           {"The usual": ["3.5 s"], "b": ["7 s", "2 s"], "c": ["9 s", "2 kB"]},
           "effective values, labels and other keys")
-    has(shown, "Overlay .* 3 children .* Protocol .* the root; new-root = yes Workload",
+    has(shown, "Overlay .* 3 children .* Protocol .* the root Workload",
         "shared phrases are in the set-up")
 
     shown = written(BASE + TREE + "repair = root\n[sweep]\noverlay.arity = 2, 3\nprotocol.heartbeat = 1 s, 2 s\n")
-    has(shown, r"Overlay \D*tree Protocol \D* the root; new-root = yes Workload", "phrases leave out the swept values")
+    has(shown, r"Overlay \D*tree Protocol \D* the root Workload", "phrases leave out the swept values")
     lacks(written(BASE + TREE + "timeout = 9 s\n"), "timeout (= )?9 s", "and so are keys without an effect")
     has(written(BASE + TREE + "repair = root\ntimeout = 4 s\n[nodes a]\nmembers = 1\nprotocol.timeout = 9 s\n"),
         "4 s except in a", "a value that a node set overrides names the set")

@@ -39,6 +39,8 @@ supplies("periodic pull keeps its period", "period = -", PULL, "protocol.announc
 supplies("Scribe", "timeout = 3.5 s; max-degree = upload", SCRIBE, STREAM)
 supplies("Scribe without a stream", "timeout = 3.5 s; max-degree = -", SCRIBE, FILE)
 supplies("Scribe with too little upload", "max-degree = -", SCRIBE, STREAM, "network.upload = 550 kbit/s")
+supplies("Scribe with the slower heartbeat of a node set", "timeout = 17.5 s", SCRIBE,
+         "nodes.slow.members = 3; nodes.slow.protocol.heartbeat = 5 s")
 supplies("NICE", "timeout = 3.5 s; settle = 300 s", NICE, FILE)
 supplies("Cyclon", "settle = 120 s", DYNAMIC, "overlay.kind = cyclon; overlay.period = 4 s")
 supplies("Plumtree", "timeout1 = 128.1 s; timeout2 = 64.1 s; keep = 1281 s", DYNAMIC, FILE, DATAGRAMS, NEAR,
