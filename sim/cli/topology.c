@@ -260,7 +260,8 @@ static bool run(char **arguments, GError **error)
     const OverlayFile *file = plan ? scenario_file(plan->scenarios[0]) : NULL;
     g_autoptr(Topology) topology = plan ? make(plan->scenarios[0], error) : NULL;
     if (!topology && tables && !has_other_uses && topology_show_rest(path, error)) return true;
-    if (!topology || !topology_analyse(topology, 1, &figures, error)) return false;
+    if (!topology) return false;
+    topology_analyse(topology, 1, &figures);
     g_auto(GraphCopy) copy = { .nodes = file ? file->details.nodes : NULL, .numbers = file ? file->numbers : NULL,
                                .format = file ? file->details.format : FORMAT_AUTO };
     if (output && !output_write_with(output, write_graph, &(Writing){ topology, &copy }, error)) return false;

@@ -5,6 +5,7 @@
 
 #include "core/memory.h"
 #include "core/random.h"
+#include "graph/cut_vertices.h"
 #include "graph/door.h"
 #include "graph/tree.h"
 
@@ -19,17 +20,23 @@ static inline bool mark(uint64_t *marks, NodeId v)
     return marked;
 }
 
+/* Fetches the links of a node that a search will soon take from its queue. */
+static ALWAYS_INLINE void prefetch_links(const Graph *graph, const NodeId *queue, uint32_t count)
+{
+    enum { AHEAD = 8 };
+    if (2 * AHEAD < count) {
+        __builtin_prefetch(&graph->first[queue[2 * AHEAD]]);
+        __builtin_prefetch(&graph->links[graph->first[queue[AHEAD]]]);
+    }
+}
+
 /* Marks all nodes that are connected to `start` and stores them in `queue`.  Returns their number. */
 static uint32_t spread(const Graph *graph, NodeId start, NodeId *queue, uint64_t *marks)
 {
-    enum { AHEAD = 8 };
     uint32_t head = 0, tail = 0;
     queue[tail++] = start;
     for (; head < tail; head++) {
-        if (head + 2 * AHEAD < tail) {
-            __builtin_prefetch(&graph->first[queue[head + 2 * AHEAD]]);
-            __builtin_prefetch(&graph->links[graph->first[queue[head + AHEAD]]]);
-        }
+        prefetch_links(graph, queue + head, tail - head);
         for (uint32_t i = graph->first[queue[head]]; i < graph->first[queue[head] + 1]; i++)
             if (!mark(marks, graph->links[i].to)) queue[tail++] = graph->links[i].to;
     }
@@ -138,6 +145,7 @@ static uint32_t step(Searches *s, uint32_t active)
     const Graph *graph = s->graph;
     uint32_t coming = 0;
     for (uint32_t i = 0; i < active; i++) {
+        prefetch_links(graph, s->active + i, active - i);
         NodeId v = s->active[i];
         for (uint32_t l = graph->first[v]; l < graph->first[v + 1]; l++) {
             NodeId u = graph->links[l].to;
@@ -210,21 +218,32 @@ static void analyse_distances(const Graph *graph, NodeId within, uint64_t seed, 
     out->mean_path = found.pairs ? found.hops / (double)found.pairs : NAN;
 }
 
-static bool analyse_with_igraph(const Graph *graph, uint64_t seed, Figures *out, GError **error)
+/* Returns the share of the paths of two links whose ends are linked too; NaN without such paths.  Each link scans the
+ * neighbors of the end that has fewer (N. Chiba and T. Nishizeki, SIAM J. Comput. 14(1), 1985).  igraph's function
+ * needs a copy of the graph, which costs more than the count. */
+static double transitivity(const Graph *graph)
 {
-    igraph_t copy;
-    igraph_vector_int_t points;
-    door_enter(seed);
-    if (!door_to_igraph(graph, &copy, error)) return false;
-    bool done = igraph_vector_int_init(&points, 0) == IGRAPH_SUCCESS;
-    if (done) {
-        done = igraph_articulation_points(&copy, &points) == IGRAPH_SUCCESS &&
-               igraph_transitivity_undirected(&copy, &out->clustering, IGRAPH_TRANSITIVITY_NAN) == IGRAPH_SUCCESS;
-        out->articulation_points = (uint32_t)igraph_vector_int_size(&points);
-        igraph_vector_int_destroy(&points);
+    g_autofree bool *is_neighbor = g_new0(bool, graph->nodes);
+    uint64_t paths = 0, closed = 0;
+    for (NodeId v = 0; v < graph->nodes; v++) {
+        uint64_t degree = graph_degree(graph, v);
+        const Link *links = &graph->links[graph->first[v]];
+        paths += degree * (degree - 1) / 2;
+        for (uint32_t i = 0; i < degree; i++) {
+            is_neighbor[links[i].to] = true;
+            __builtin_prefetch(&graph->links[graph->first[links[i].to]]);
+        }
+
+        for (uint32_t i = 0; i < degree; i++) {
+            NodeId u = links[i].to;
+            bool has_fewer = graph_degree(graph, u) < degree || (graph_degree(graph, u) == degree && u < v);
+            for (uint32_t l = graph->first[u]; has_fewer && l < graph->first[u + 1]; l++)
+                closed += is_neighbor[graph->links[l].to];
+        }
+
+        for (uint32_t i = 0; i < degree; i++) is_neighbor[links[i].to] = false;
     }
-    igraph_destroy(&copy);
-    return done || door_fail(error, "the graph cannot be analysed");
+    return paths ? (double)closed / (double)paths : NAN;
 }
 
 static void analyse_complete(uint32_t nodes, Figures *out)
@@ -239,26 +258,19 @@ static void analyse_complete(uint32_t nodes, Figures *out)
     };
 }
 
-bool topology_analyse(const Topology *topology, uint64_t seed, Figures *out, GError **error)
+void topology_analyse(const Topology *topology, uint64_t seed, Figures *out)
 {
     const Graph *graph = topology->graph;
-    Figures figures = { 0 };
-    NodeId within = 0;
     if (!graph || !graph->nodes) {
         analyse_complete(topology->nodes, out);
-        return true;
+        return;
     }
-    analyse_degrees(graph, &figures);
-    analyse_components(graph, &figures, &within);
-    analyse_distances(graph, within, seed, &figures);
-    if (figures.tree) {                 /* all nodes except the leaves are articulation points */
-        for (NodeId v = 0; v < graph->nodes; v++) figures.articulation_points += graph_degree(graph, v) > 1;
-        figures.clustering = figures.articulation_points ? 0 : NAN;
-    } else if (!analyse_with_igraph(graph, seed, &figures, error)) {
-        return false;
-    }
-    *out = figures;
-    return true;
+
+    NodeId within = 0;
+    *out = (Figures){ .articulation_points = graph_cut_vertex_count(graph), .clustering = transitivity(graph) };
+    analyse_degrees(graph, out);
+    analyse_components(graph, out, &within);
+    analyse_distances(graph, within, seed, out);
 }
 
 const char *graph_library(void)

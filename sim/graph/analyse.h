@@ -40,6 +40,6 @@ const char *graph_library(void);
 
 /* Computes all properties.  Distances are exact if the graph is a tree, or if they need at most ANALYSE_WORK
  * steps.  Otherwise, the diameter is a lower bound, and mean_path uses 64 random sources that depend on
- * `seed`.  Returns false and sets *error if igraph fails. */
+ * `seed`. */
 #define ANALYSE_WORK 1e9
-bool topology_analyse(const Topology *topology, uint64_t seed, Figures *out, GError **error);
+void topology_analyse(const Topology *topology, uint64_t seed, Figures *out);

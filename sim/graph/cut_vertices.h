@@ -8,3 +8,6 @@
 /* Returns for each node the number of others whose paths from `source` all lead through it; 0 for the source.  Free the
  * array.  Takes linear time. */
 uint32_t *graph_nodes_behind(const Graph *graph, NodeId source);
+
+/* Returns the number of cut vertices in all components. */
+uint32_t graph_cut_vertex_count(const Graph *graph);

@@ -64,10 +64,11 @@ uint32_t graph_spanning_tree(const Graph *graph, NodeId source, NodeId *parents)
 {
     g_assert(source < graph->nodes);
     bool *joined = big_new(graph->nodes, sizeof *joined);
+    g_autofree SimTime *shortest = g_new(SimTime, graph->nodes);    /* of a node's links in the heap */
     uint32_t reached = 0;
     Heap heap = { 0 };
     HeapItem item = { .node = source, .from = NODE_NONE };
-    for (uint32_t v = 0; v < graph->nodes; v++) parents[v] = NODE_NONE;
+    for (uint32_t v = 0; v < graph->nodes; v++) parents[v] = NODE_NONE, shortest[v] = SIM_NEVER;
     do {
         NodeId v = item.node;
         if (joined[v]) continue;
@@ -76,8 +77,10 @@ uint32_t graph_spanning_tree(const Graph *graph, NodeId source, NodeId *parents)
         reached++;
         for (uint32_t i = graph->first[v]; i < graph->first[v + 1]; i++) {
             NodeId u = graph->links[i].to;
-            if (joined[u]) continue;
+            if (joined[u] || graph_latency(graph, i) > shortest[u]) continue;
             SimTime both = graph_latency(graph, i) + graph_latency(graph, graph_reverse(graph, v, i));
+            if (both > shortest[u]) continue;
+            shortest[u] = both;
             uint32_t a = ties_rank(graph->ties, u), b = ties_rank(graph->ties, v);
             heap_push(&heap, (HeapItem){ .key = both, .low = MIN(a, b), .high = MAX(a, b), .node = u, .from = v });
         }

@@ -10,10 +10,8 @@
 static Figures figures_of(Graph *graph)
 {
     Figures figures;
-    g_autoptr(GError) error = NULL;
     g_autoptr(Topology) topology = topology_new(graph->nodes, graph);
-    g_assert_true(topology_analyse(topology, 1, &figures, &error));
-    g_assert_no_error(error);
+    topology_analyse(topology, 1, &figures);
     return figures;
 }
 
@@ -64,7 +62,7 @@ static void distances_are_equal_to_igraph(void)
     for (uint64_t seed = 0; seed < 40; seed++) {
         Graph *graph = random_graph(150, 60 + 10 * (uint32_t)seed, seed);
         igraph_t copy;
-        igraph_real_t diameter, path;
+        igraph_real_t diameter, path, clustering;
         igraph_vector_int_t points;
         door_enter(seed);
         g_assert_true(door_to_igraph(graph, &copy, NULL));
@@ -72,7 +70,10 @@ static void distances_are_equal_to_igraph(void)
         g_assert_cmpint(hop_diameter(&copy, &diameter), ==, IGRAPH_SUCCESS);
         g_assert_cmpint(hop_mean(&copy, &path), ==, IGRAPH_SUCCESS);
         g_assert_cmpint(igraph_articulation_points(&copy, &points), ==, IGRAPH_SUCCESS);
+        g_assert_cmpint(igraph_transitivity_undirected(&copy, &clustering, IGRAPH_TRANSITIVITY_NAN), ==,
+                        IGRAPH_SUCCESS);
         Figures f = figures_of(graph);
+        assert_number(f.clustering, clustering);
         g_assert_cmpfloat(f.diameter, ==, diameter);
         g_assert_cmpfloat(fabs(f.mean_path - path), <, 1e-9);
         g_assert_cmpuint(f.articulation_points, ==, igraph_vector_int_size(&points));
@@ -146,7 +147,7 @@ static void complete_overlays_need_no_links_in_memory(void)
     for (uint32_t nodes = 1; nodes <= 6; nodes++) {
         Figures arrays = figures_of(graph_new_complete(nodes)), numbers;
         g_autoptr(Topology) topology = topology_new(nodes, NULL);
-        g_assert_true(topology_analyse(topology, 1, &numbers, NULL));
+        topology_analyse(topology, 1, &numbers);
         g_assert_cmpuint(numbers.links, ==, arrays.links);
         g_assert_cmpuint(numbers.degree_least, ==, arrays.degree_least);
         g_assert_cmpuint(numbers.degree_most, ==, arrays.degree_most);
