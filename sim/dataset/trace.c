@@ -159,7 +159,7 @@ static char *guess_text(TraceFormat format)
 {
     g_auto(GStrv) names = g_strsplit(TRACE_FORMATS, "|", -1);
     return g_strdup_printf("the format %s is assumed; if that is wrong, set 'format', or write a table with the "
-                           "columns node, start, end", names[format]);
+                           "columns node, session_start, end", names[format]);
 }
 
 static Trace *load(const char *path, TraceFormat format, double unit, bool told, GError **error)
@@ -197,11 +197,50 @@ static Trace *load(const char *path, TraceFormat format, double unit, bool told,
     return g_steal_pointer(&trace);
 }
 
-Trace *trace_load(const char *path, TraceFormat format, GError **error) { return load(path, format, 0, false, error); }
+char *trace_declared(const char *path, const char *file, const char *key, const char *title)
+{
+    g_auto(TableSource) source = { 0 };
+    table_source_parse(&source, path);
+    GString *text = g_string_new(NULL);
+    g_string_printf(text, "table(%s", file ? file : source.path);
+    for (guint i = 0; i < source.keys->len; i++)
+        g_string_append_printf(text, ", %s = %s", (char *)source.keys->pdata[i], (char *)source.values->pdata[i]);
+
+    g_string_append_printf(text, ", %s = %s)", key, title);
+    return g_string_free(text, FALSE);
+}
+
+/* Takes over the trace, which may be NULL. */
+static Trace *refuse_undeclared(Trace *trace, const char *path, GError **error)
+{
+    if (!trace || !trace->undeclared_start)
+        return trace;
+
+    g_autofree char *file = g_strdup(path);
+    table_source_strip(&file);
+    g_autofree char *uptimes = trace_declared(path, "FILE", "start", trace->undeclared_start);
+    g_autofree char *outages = trace_declared(path, "FILE", "outage_start", trace->undeclared_start);
+    g_autofree char *text = g_strdup_printf("%s: the rows can be uptimes or outages; for uptimes, write %s; for "
+                                            "outages, write %s", file, uptimes, outages);
+    g_autofree char *shown = error_text(text);
+    error_set(error, SIM_ERROR_UNKNOWN, "%s", shown);
+    trace_free(trace);
+    return NULL;
+}
+
+Trace *trace_load(const char *path, TraceFormat format, GError **error)
+{
+    return refuse_undeclared(load(path, format, 0, false, error), path, error);
+}
 
 Trace *trace_load_in(const char *path, TraceFormat format, double unit, GError **error)
 {
-    return load(path, format, unit, true, error);
+    return refuse_undeclared(load(path, format, unit, true, error), path, error);
+}
+
+Trace *trace_identify(const char *path)
+{
+    return load(path, TRACE_GUESS, 0, true, NULL);
 }
 
 void trace_free(Trace *trace)
@@ -211,6 +250,7 @@ void trace_free(Trace *trace)
     g_array_unref(trace->reaches);
     g_free(trace->first_change);
     g_strfreev(trace->names);
+    g_free(trace->undeclared_start);
     g_free(trace->up_first);
     g_free(trace);
 }

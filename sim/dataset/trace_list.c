@@ -336,7 +336,7 @@ static bool read_session(List *list, guint row, TraceInterval *session)
     return settle_end(list, row, session);
 }
 
-typedef enum { ROWS_UP, ROWS_DOWN, ROWS_MIXED } RowStates;
+typedef enum { ROWS_UP, ROWS_DOWN, ROWS_MIXED, ROWS_UNKNOWN } RowStates;
 
 static bool read_state(const char *cell, bool *up)
 {
@@ -450,19 +450,13 @@ static bool are_resolved(const List *list)
            title_match(list->table.titles[list->at[END]], "resolved");
 }
 
-/* Both sessions and incidents have titles such as `start` and `end`, so the name of the file tells them apart. */
-static bool file_says_outage(const List *list)
+/* Both sessions and incidents have titles such as `start` and `end`, so uptimes need evidence too. */
+static bool shows_uptimes(const List *list)
 {
-    static const char outages[] = "(?<!\\|no|\\|between|\\|without)\\|(outage|downtime|incident)s?\\d*\\|(?!free\\|)";
     const Sheet *table = &list->table;
-    bool shows_uptimes = title_match(table->titles[list->at[START]], "sessionstart|jointime|firstseen") ||
-                         title_match(table->titles[list->at[END]], SESSION_ENDS) || has_column_of_up_states(table);
-    if (has_declared_uptimes(list) || (list->of_sessions != of_periods && shows_uptimes))
-        return false;
-
-    g_autofree char *name = g_path_get_basename(table->text->file);
-    g_autofree char *words = title_words(name);
-    return g_regex_match_simple(outages, words, G_REGEX_RAW, 0) && !title_match(name, "uptime|uptimes|session|sessions");
+    return has_declared_uptimes(list) || has_column_of_up_states(table) ||
+           title_match(table->titles[list->at[START]], "sessionstart|jointime|firstseen") ||
+           title_match(table->titles[list->at[END]], SESSION_ENDS);
 }
 
 static bool title_says_outage(const List *list)
@@ -505,7 +499,7 @@ static RowStates find_states(List *list)
 
     list->at[STATE] = find_outage_column(table);
     if (list->at[STATE] == SHEET_NONE)
-        return are_resolved(list) || file_says_outage(list) ? ROWS_DOWN : ROWS_UP;
+        return are_resolved(list) ? ROWS_DOWN : shows_uptimes(list) ? ROWS_UP : ROWS_UNKNOWN;
 
     pass_over_row_ids(list);
     sheet_role(table, "event", list->at[STATE]);
@@ -518,12 +512,12 @@ static void describe_states(const List *list, RowStates states)
         "rows are read as uptimes", "rows are read as outages", "rows are read as uptimes or outages, by their state"
     };
     TraceDraft *draft = list->draft;
-    draft->reading = readings[states];
-    bool is_by_name = states == ROWS_DOWN && list->at[STATE] == SHEET_NONE && file_says_outage(list) &&
-                      !title_says_outage(list) && !table_source_value(&list->table.source, "outage_start");
-    if (is_by_name)
-        draft->reading = "rows are read as outages, as the name of the file says";
+    if (states == ROWS_UNKNOWN) {
+        draft->trace->undeclared_start = title_as_argument(list->table.titles[list->at[START]]);
+        return;
+    }
 
+    draft->reading = readings[states];
     if (states == ROWS_UP && table_source_value(&list->table.source, "start"))
         draft->opposite = "for outages, write 'outage_start' in place of 'start' in table(FILE, …)";
     else if (states == ROWS_UP) draft->opposite = "for outages, write table(FILE, outage_start = COLUMN)";
@@ -533,10 +527,9 @@ static void describe_states(const List *list, RowStates states)
                               : "for uptimes, write table(FILE, start = COLUMN, event = none)";
     else if (list->at[STATE] == SHEET_NONE && table_source_value(&list->table.source, "outage_start"))
         draft->opposite = "for uptimes, write 'start' in place of 'outage_start'";
-    else if (list->at[STATE] == SHEET_NONE && file_says_outage(list))
-        draft->opposite = is_by_name ? "for uptimes, write table(FILE, start = COLUMN)"
-                                     : "for uptimes, name the columns start and end, and write table(FILE, event = none)";
-    else if (list->at[STATE] == SHEET_NONE) draft->opposite = "for uptimes, name the columns start and end";
+    else if (list->at[STATE] == SHEET_NONE)
+        draft->opposite = title_says_outage(list) ? "for uptimes, name the columns session_start and end"
+                                                  : "for uptimes, write table(FILE, start = COLUMN)";
     else draft->opposite = "if all are uptimes, write table(FILE, event = none)";
 }
 
@@ -828,7 +821,7 @@ static bool check_session_columns(const List *list)
 {
     const Sheet *table = &list->table;
     if (!table->titles)
-        return sheet_fault(table, 0, SIM_ERROR_SYNTAX, list->draft->error, "no header; add the line 'node,start,end'");
+        return sheet_fault(table, 0, SIM_ERROR_SYNTAX, list->draft->error, "no header; add the line 'node,session_start,end' or 'node,outage_start,end'");
     return MAX(list->at[START], list->at[END]) < table->width ||
            sheet_fault(table, SHEET_NONE, SIM_ERROR_SYNTAX, list->draft->error,
                        "no such column; choose it by its title");

@@ -1,5 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A scenario can declare a table as a log of outages, and name its columns of hours."""
+import re
+
 from by_hand import scenario
 from lab import end, equal, run, says, text, write
 
@@ -47,7 +49,7 @@ for lines, choices, advice in (
         (LOG, "start = hour", "'date' is not used"),
         (("date,hour,host,event", "2026-01-01,3,a,down", "2026-01-02,4,b,down"), "node = host",
          "'hour' is not used"),
-        (("start,end,end_hour,host", "2026-01-01,2026-01-02,5,a", "2026-01-01,2026-01-03,5,b"), "node = host",
+        (("start,end,end_hour,host", "2026-01-01,2026-01-02,5,a", "2026-01-01,2026-01-03,5,b"), "start = start",
          "'end_hour' is not used"),
         (("date,hour,minute,host,duration", "2026-01-01,3,30,a,60", "2026-01-01,4,0,b,60"), "start = date, hour = hour",
          "'minute' is not used")):
@@ -84,30 +86,30 @@ for title, dates in (("logged", "2025-03-01 2025-03-10"), ("Date of outage", "45
                      ("outage_date", "01/03/2025 10/03/2025"), ("outage_date", "2025-03-01 unknown"),
                      ("logged", "01-Mar 10-Mar"), ("logged", "2025-03-01T02:05:00Z 2025-03-10T09:05:00Z")):
     first, second = dates.split()
-    for lines in ((f"node,{title},start,duration", f"a,{first},02:00,1 h", f"b,{second},09:00,2 h"),
+    for lines in ((f"node,{title},join,duration", f"a,{first},02:00,1 h", f"b,{second},09:00,2 h"),
                   (f"node,{title},time,event", f"a,{first},02:00,down", f"a,{second},09:00,up")):
         says(0, f"'{title}' is not used (dates", f"{lines[0]} with {dates} runs, with a note", "check", "--strict",
              churn(lines, "node = node"))
 
 says(0, "the columns 'logged', 'cause' are not used", "one note lists all columns that have values", "check",
-     churn(("node,logged,start,empty,duration,cause", "a,1 March,02:00,,1 h,power"), "node = node"))
+     churn(("node,logged,join,empty,duration,cause", "a,1 March,02:00,,1 h,power"), "node = node"))
 equal("not used" in text("topology", write("log.csv", "\n".join(DATED).format("date"))), False, "if all are used, none")
 TWO_DATES = "node,date,outage_date,start_time,duration_hours", *(row[:2] + "2025-04-01" + row[1:] for row in DATED[1:])
 says(0, "'outage_date' is not used", "outage_date beside another date is named", "check",
-     churn(TWO_DATES, "node = node"))
+     churn(TWO_DATES, "start = start_time"))
 equal(events(TWO_DATES, "start = outage_date, hour = start_time"), wanted, "and a choice reads it")
 
 says(0, "the column 'month' is not used", "days of two months", "check",
-     churn(("node,month,day,start,duration", "a,3,30,02:00,1 h", "b,4,2,09:00,1 h"), "node = node"))
-says(0, "are added to those in 'start'", "a date that repeats the time", "check",
-     churn(("node,date,start,duration", "a,2025-03-01 02:00,02:00,1 h", "b,2025-03-10 09:00,09:00,1 h"), "node = node"))
+     churn(("node,month,day,join,duration", "a,3,30,02:00,1 h", "b,4,2,09:00,1 h"), "node = node"))
+says(0, "are added to those in 'join'", "a date that repeats the time", "check",
+     churn(("node,date,join,duration", "a,2025-03-01 02:00,02:00,1 h", "b,2025-03-10 09:00,09:00,1 h"), "node = node"))
 
 # Day and month have one order in both columns of dates.
 BOTH = "node,outage_date,start_time,end_date,end_time"
 says(0, "lasts 1126800 s", "an end shows that the month is first", "check",
      churn((BOTH, "a,3/1/2025,2:00,3/14/2025,3:00", "b,3/1/2025,4:00,3/1/2025,5:00"), "node = node"))
 says(0, "'outage_date', 'end_date' are not used", "a day is not taken for a month", "check",
-     churn((BOTH, "a,3/1/2025,2:00,3/2/2025,3:00", "b,3/1/2025,4:00,3/1/2025,5:00"), "node = node"))
+     churn((BOTH, "a,3/1/2025,2:00,3/2/2025,3:00", "b,3/1/2025,4:00,3/1/2025,5:00"), "start = start_time"))
 says(0, "read as uptimes", "the choice 'start' declares uptimes, also beside crash_date", "check",
      churn(("node,crash_date,start,end", "a,2025-03-01,02:00,03:00", "b,2025-03-01,02:30,04:00"), "start = start"))
 says(0, "a trace of 2 nodes", "one outage of all nodes is no time series", "topology",
@@ -116,11 +118,23 @@ says(0, "a trace of 2 nodes", "one outage of all nodes is no time series", "topo
 
 ENDED = "node,date,start,{},end", "a,2025-03-01,02:00,2025-03-03,04:00"
 says(0, "'repaired' is not used", "the dates of the ends are named too", "check",
-     churn((ENDED[0].format("repaired"), ENDED[1]), "node = node"))
+     churn((ENDED[0].format("repaired"), ENDED[1]), "start = start"))
 says(0, "lasts 180000 s", "and the title end_date reads them", "check",
-     churn((ENDED[0].format("end_date"), ENDED[1]), "node = node"))
-says(0, "read as uptimes", "beside whole times, outage_date says nothing", "check",
+     churn((ENDED[0].format("end_date"), ENDED[1]), "start = start"))
+says(2, "uptimes or outages", "beside whole times, outage_date says nothing", "check",
      churn(("node,start,end,outage_date", "a,2025-03-01 02:00,2025-03-03 04:00,2025-03-03"), "node = node"))
+
+# Of 2 * 100 s, the rows cover 30.
+ROWS = "a,0,10\nb,80,100\n"
+for name in "outages.csv", "uptimes.csv", "march.csv":
+    write(name, "machine,start,end\n" + ROWS)
+    asks = "for uptimes, write table(FILE, start = start); for outages, write table(FILE, outage_start = start)"
+    says(2, asks, f"the name {name} decides nothing", "check", scenario(f"[failure f] kind = churn; trace = {name}"))
+offered = re.findall(r"for (\w+) +trace = (.*)", text("topology", "table(march.csv, node = machine)"))
+equal([meaning for meaning, _ in offered], ["uptimes", "outages"], "topology offers both meanings")
+for (meaning, source), percent in zip(offered, (15, 85)):
+    says(0, f"nodes are up {percent} %", f"its line for {meaning} works", "check",
+         scenario(f"[failure f] kind = churn; trace = {source}"))
 
 for row in "2026-01-03,25", "2026-01-03,", "2026-01-03,-1", "2026-01-03,noon", "2026-01-03 05:00,3":
     says(2, "log.csv:4: ", f"refused: {row}", "check", churn((*LOG, row + ",a,60"), "outage_start = date, hour = hour"))

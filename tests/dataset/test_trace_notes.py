@@ -44,10 +44,6 @@ lacks(note(OUTAGES, "a,1000000.5,1000002.5"), "spreadsheet", "a large number of 
 
 # ---- outages or uptimes ----
 
-BY_NAME = "name of the file"
-has(note("node,start,end", "a,1,2", name="outages.csv"), BY_NAME, "the name of a file can mean outages")
-lacks(note("node,x,y", "a,1,2", name="outages.csv", choices="outage_start = x, outage_end = y"), BY_NAME,
-      "but it is not the reason if the scenario says so")
 has(note("node,start,y", "a,1,2", name="outages.csv", choices="end = y"), "read as uptimes",
     "the choice `end` declares uptimes")
 end()

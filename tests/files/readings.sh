@@ -76,16 +76,16 @@ for start in crash_start incident_start outage_start; do
     replay "host,$start,end" a,10,12 b,50,53; has '^available_mean=0.983333$' 'read as outages; nodes are up 95 % of'
 done
 replay host,start,outage_duration a,10,2 b,50,3; has '^available_mean=0.983333$'
-replay host,start_time,end_time a,10,12 b,50,53
+replay host,join_time,end_time a,10,12 b,50,53
 has '^available_mean=0.35$' 'rows are read as uptimes; nodes are up 5 % of the time; for outages, .*outage_start'
 replay timestamp,machine_id,event_type 0,5,0 0,6,0 10,5,1 12,5,0 50,6,1 53,6,0; has '1 is read as up .* up 5 % of the time'
 replay time,node,event 10,a,down 12,a,up; has '!of the time'
 # An open row reaches to the next row of its node.  Of 2 * 1000 s, a is up for 20 s, and b for 420 + 20 s.
-write visits.csv node,start,end a,0,10 b,900,920 b,0, b,400,420 a,990,1000
+write visits.csv node,join,end a,0,10 b,900,920 b,0, b,400,420 a,990,1000
 topology visits.csv; has 'up 23 % of the time' '1 row has no end .line 4.'
-write visits.csv node,start,end a,0,10 b,80,100 b,580,600 b,,1000 a,990,1000
+write visits.csv node,join,end a,0,10 b,80,100 b,580,600 b,,1000 a,990,1000
 topology visits.csv; has 'up 23 % of the time' '1 row has no start .line 5.'
-write visits.csv node,start,end a,0,100 a,0, b,500, a,900,1000
+write visits.csv node,join,end a,0,100 a,0, b,500, a,900,1000
 topology visits.csv; has 'up 35 % of the time' '2 rows have no end .first in line 3.'
 write outages.csv node,outage_start,end a,100, a,300,400 a,900,1000
 topology outages.csv; has 'up 60 % of the time' '1 row has no end'

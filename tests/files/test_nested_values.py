@@ -20,7 +20,7 @@ TABLES = [
     ("[overlay] weights = t.json; [failure f] kind = crash; nodes = 2; at = 3 s",
      [{"name": i, "stake": 1 + i} for i in range(3)]),
     ("[overlay] kind = file; path = table(t.json, from = from, to = to)", PAIRS[:2]),
-    (CHURN, [{"node": "abc"[i], "start": 0, "end": 20 - 8 * i} for i in range(3)]),
+    (CHURN, [{"node": "abc"[i], "join": 0, "end": 20 - 8 * i} for i in range(3)]),
     (CHURN, [{"node": "abc"[i], "time": 20 - 8 * i, "event": "down"} for i in range(3)]),
 ]
 

@@ -29,41 +29,34 @@ says(0, "name the columns start and end, and", "so 'event = none' is not enough"
 # One node is down, or up, for 20 of 100 s.
 SEVERITIES = "ID,{},StartTime,EndTime,ResourceName\n71,Outage,0,10,cache\n72,Outage,90,100,cache\n"
 DATES = "{},source\n2020-01-01T00:00:00Z,2020-01-01T00:00:10Z,cdn\n2020-01-01T00:01:30Z,2020-01-01T00:01:40Z,cdn\n"
+ASKS = "can be uptimes or outages"
 DAYS = "from,to,{0}\n2020-01-01,2020-01-02,{1}\n2020-01-02,2020-01-03,{1}\n"
 for what, name, table, shown in [
     ("a column that always says outage", "log.csv", SEVERITIES.format("Severity"), "up 80 %"),
-    ("the reason for the end of an uptime", "log.csv", SEVERITIES.format("Reason"), "read as uptimes"),
-    ("the name of an experiment", "log.csv", SEVERITIES.format("Scenario"), "read as uptimes"),
+    ("the reason for the end of an uptime", "log.csv", SEVERITIES.format("Reason"), ASKS),
+    ("the name of an experiment", "log.csv", SEVERITIES.format("Scenario"), ASKS),
     ("a type names no node", "log.csv", SEVERITIES.format("Severity").replace("Name", "Type"), "up 90 %"),
     ("an id that recurs is the node", "log.csv",
      "id,severity,start,end,service\n7,outage,0,10,web\n7,outage,90,100,mail\n", "up 80 %"),
     ("periods that are resolved", "log.csv", DATES.format("started,resolved"), "up 80 %"),
-    ("periods between outages", "uptime_between_outages.csv", DATES.format("started,ended"), "up 20 %"),
     ("a status beside it", "log.csv",
      "node,status,category,start,end\na,up,outage,0,10\na,up,outage,90,100\n", "up 20 %"),
-    ("periods in a file of outages", "outages.csv", DATES.format("started,ended"), "up 80 %"),
-    ("periods in another file", "log.csv", DATES.format("started,ended"), "up 20 %"),
-    ("also below start and end", "outages.csv", DATES.format("start,end"), "up 80 %"),
-    ("also if the name is a singular", "downtime.csv", DATES.format("started,ended"), "up 80 %"),
-    ("the note has the way back", "Outage Log.csv", DATES.format("start,end"), "table(FILE, start = COLUMN)"),
-    ("a name that denies outages", "no_downtime.csv", DATES.format("start,end"), "up 20 %"),
-    ("a title wins over the name", "outages.csv", DATES.format("session_start,end"), "up 20 %"),
+    ("periods in a file of outages", "outages.csv", DATES.format("started,ended"), ASKS),
+    ("the title of the start shows uptimes", "outages.csv", DATES.format("session_start,end"), "up 20 %"),
     ("so does the title of the end", "outage.csv", DATES.format("start,logout"), "up 20 %"),
     ("also as one word", "outage.csv", DATES.format("jointime,end"), "up 20 %"),
     ("so does a state", "outage.csv", "node,start,end,state\na,0,10,up\na,90,100,up\n", "up 20 %"),
-    ("the note credits the state, not the name", "outage.csv", "node,start,end,state\na,0,10,down\na,90,100,down\n",
+    ("or outages", "outage.csv", "node,start,end,state\na,0,10,down\na,90,100,down\n",
      "read as outages; nodes are up 80 %"),
-    ("a name that ends with its denial", "outage-free.csv", DATES.format("start,end"), "up 20 %"),
-    ("a name that denies nothing", "outages_between_2020_2021.csv", DATES.format("started,ended"), "up 80 %"),
-    ("a name with its year", "downtime2020.csv", DATES.format("start,end"), "up 80 %"),
-    ("dates below from and to are no nodes", "log.csv", DATES.format("from,to"), "up 20 %"),
+    ("dates below from and to are no nodes", "log.csv", DATES.format("from,to"), ASKS),
     ("nor in a log without gaps", "log.csv", DAYS.format("node", 7), "a trace of 1 node"),
     ("dates that name nodes", "days.csv", "from,to\n2020-01-01,2020-01-02\n2020-01-03,2020-01-04\n", "components"),
     ("also with weights", "days.csv", DAYS.format("weight", 7) + "2020-02-01,2020-02-02,7\n", "components"),
     ("also with labels", "days.csv", DAYS.format("label", "next"), "components"),
 ]:
     says(0, shown, what, "topology", write(name, table))
-says(0, "up 20 %", "a choice wins over the name", "topology", "table(downtime.csv, start = started)")
+write("log.csv", DATES.format("started,ended"))
+says(0, "up 20 %", "a choice declares uptimes", "topology", "table(log.csv, start = started)")
 says(2, "table(FILE,", "nor are dates below unknown titles", "topology", write("log.csv", DATES.format("alpha,omega")))
 
 for titles, choice, shown in [("started,stop,resolved", "outage_start = started", "up 80 %"),

@@ -57,11 +57,11 @@ says(0, "6 nodes, named by the column 'node_name'", "numbers that equal names ar
      write("t.csv", MODELS))
 
 # ---- sessions that began before the trace ----
-for title, origin, unit, share in ("start", 0, 1, 75), ("outage_start", 0, 1, 25), ("start", 1700000000000, 1000, 75):
+for title, origin, unit, share in ("join", 0, 1, 75), ("outage_start", 0, 1, 25), ("join", 1700000000000, 1000, 75):
     t = [origin + unit * seconds for seconds in (0, 20, 40, 80)]
     write("trace.csv", f"node,{title},end\na,,{t[2]}\nb,{t[1]},\nc,{t[0]},{t[3]}\n")
     says(0, f"nodes are up {share} % of the time", f"an empty {title}, from {origin}", "topology", "trace.csv")
-write("trace.csv", "node,start,end\na,,\nb,,5\nc,1,5\n")
+write("trace.csv", "node,join,end\na,,\nb,,5\nc,1,5\n")
 equal(run(BASE, "--set=overlay.nodes=3", "--set=failure.f.kind=churn", "--set=failure.f.trace=trace.csv",
           "--set=workload.news.start=2 s", "--set=scenario.duration=3 s")(
     "SELECT value FROM metric WHERE name = 'deliveries'"), [(2,)], "such nodes are up in a run")

@@ -143,9 +143,10 @@ follow("t.csv", "time,node,event\n1000,a,down\n3000,a,up\n", CHURN, "set 'unit =
        "lasts 3 s")
 VIEWS = "user,start,watch_minutes\nv1,2025-01-20 10:00:00,30\nv2,2025-01-20 10:05:00,10\n"
 for content, first, advice, choice, seconds in [
-    ("guest,room,start,end\na,x,0,1\nb,x,1,9\n", "FILE", "table(FILE, node = COLUMN)", "node = guest", 9),
+    ("guest,room,login,end\na,x,0,1\nb,x,1,9\n", "FILE", "table(FILE, node = COLUMN)", "node = guest", 9),
     (VIEWS, "FILE", "with start and end or duration", "start = start, duration = watch_minutes", 1800),
-    (VIEWS, "table(FILE, end = watch_minutes)", "duration = watch_minutes", "duration = watch_minutes", 1800),
+    (VIEWS, "table(FILE, end = watch_minutes)", "duration = watch_minutes", "start = start, duration = watch_minutes",
+     1800),
     ("who,what,at\na,join,0\nb,join,9\n", "FILE", "with time and event", "node = who, time = at, event = what", 9),
     ("node,start,end,state\na,0,1,up\na,1,2,down\nb,0,9,slow\n", "FILE", "event = none", "event = none", 9),
     ("time,node,type,start,end\n1,a,crash,0,5\n2,b,crash,1,9\n", "FILE", "start = start", "start = start", 9),
