@@ -46,8 +46,8 @@ static const Param params[] = {
       "places; reverse: copy the opposite direction if possible, otherwise as two-hop; drop: remove places that lack "
       "values; refuse: report an error",
       MISSING_NAMES },
-    { "diagonal", PARAM_CHOICE, FIELD(diagonal), "ignore", 0, 0,
-      "latency between two nodes at the same place; ignore: 0; use: the value on the diagonal of the matrix",
+    { "diagonal", PARAM_CHOICE, FIELD(diagonal), "use", 0, 0,
+      "latency between two nodes at the same place; use: the value on the diagonal, or 0 if it has none; ignore: 0",
       "ignore|use" },
     { "repeats", PARAM_CHOICE, FIELD(repeats), "refuse", 0, 0,
       "if a pair has several values: report an error, or use their minimum, mean or median", REPEATS_NAMES },

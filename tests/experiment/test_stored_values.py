@@ -122,6 +122,28 @@ def test_other_defaults():
     says(0, "30 %", "and the set-up has their values", "why", "out", "-j1")
 
 
+def test_former_arguments():
+    """Makes the results of 1.9.0, whose matrix had no latency within a place unless it had `diagonal = use`."""
+    write("places.csv", ",east,west\neast,8,60\nwest,60,12\n")
+    chain = ("[scenario]\nreplications = 1\n[network]\nlatency = matrix(places.csv, ms, one-way{})\nsites = 2\n"
+             "[overlay]\nkind = chain\nnodes = 10\n[protocol]\nkind = flood\n[workload news]\nkind = publish\n")
+    inside = 4 * 8 + 4 * 12
+
+    def latency():
+        return ask("why", "out", "-j1", "--node", 9)["story"]["latency_ms"]
+
+    run(write("s.ini", chain.format("")), "-j1")
+    equal(latency(), 60 + inside, "nodes at one place have the latency on the diagonal")
+    equal(json.loads(meta("out", "fallbacks"))["network matrix"]["diagonal"], "use", "the results have this default")
+
+    for ran, written, expected in ("ignore", "", 60), ("use", ", diagonal = use", 60 + inside):
+        run(write("s.ini", chain.format(f", diagonal = {ran}")), "-j1")
+        alter("out", version="1.9.0", scenario=chain.format(written))
+        with contextlib.closing(sqlite3.connect("out/results.db")) as database, database:
+            database.execute("DELETE FROM meta WHERE key = 'fallbacks'")
+        equal(latency(), expected, f"why repeats them with diagonal = {ran}")
+
+
 def test_other_drain():
     """Makes the results of a program whose drain = auto ends an overloaded run after 10 s."""
     run(write("s.ini", OVERLOAD), "-j1")
@@ -173,6 +195,7 @@ def test_paths():
 
 test_why_of_a_release()
 test_other_defaults()
+test_former_arguments()
 test_other_drain()
 test_calls_that_differ()
 test_former_names()

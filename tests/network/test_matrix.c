@@ -153,7 +153,7 @@ static void repeated_pairs_are_combined(void)
 static void two_nodes_on_one_row_have_0_or_the_diagonal(void)
 {
     static const struct { const char *rest; SimTime at[2]; } rows[] = {
-        { "ms, one-way", { 0, 0 } },
+        { "ms, one-way", { 7 * SIM_MS, 0 } },
         { "ms, one-way, diagonal = ignore", { 0, 0 } },
         { "ms, one-way, diagonal = use", { 7 * SIM_MS, 0 } },       /* a missing value on the diagonal is 0 */
         { "ms, rtt, diagonal = use", { 3500 * SIM_US, 0 } },
