@@ -79,8 +79,8 @@ static void a_restarted_node_is_monitored_again(void)
 static void a_reconnected_node_is_trusted_again(void)
 {
     for (size_t i = 0; i < G_N_ELEMENTS(detectors); i++) {
-        g_autofree char *text = watched(detectors[i], "[failure p]\nkind = loss\nnodes = 3\nloss = 100 %\nat = 10 s\n"
-                                                      "until = 40 s\n"
+        g_autofree char *text = watched(detectors[i], "[failure p]\nkind = loss\nnodes = 3\nloss = 99.9999 %\n"
+                                                      "at = 10 s\nuntil = 40 s\n"
                                                       "[failure g]\nkind = crash\nnodes = 3\nat = 70 s\n");
         g_autoptr(RunResult) result = run_text(text, 0);
         g_assert_cmpfloat(metric_value(result, "false_suspicions"), ==, 2 * 9);         /* node 3 suspects 9 nodes,

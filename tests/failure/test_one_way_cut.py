@@ -64,12 +64,15 @@ def heartbeats():
 
 def swim():
     group = "[scenario] duration = 60 s; [overlay] kind = complete; nodes = 6; [protocol] kind = memberlist; " + CUT
-    equal(metrics(group + "links = 0->1; at = 1 s")["false_suspicions"], 0,
+    equal(run(scenario(group + "links = 0->1; at = 1 s; [record] nodes = yes"), "-j", 1)("SELECT * FROM verdict"), [],
           "SWIM's indirect probes get around one arrow")
     for links, what in ("0->1..5", "nobody hears"), ("1..5->0", "hears nobody"):
         rows = run(scenario(f"{group}links = {links}; at = 1 s; [record] nodes = yes"), "-j", 1)
         equal(rows("SELECT observer, count(*) FROM verdict WHERE node = 0 GROUP BY 1"), [(v, 1) for v in range(1, 6)],
               f"a node that {what} is declared failed by all others, and does not return")
+        equal(rows("SELECT value FROM metric WHERE name = 'false_suspicions'"),
+              rows("SELECT count(*) FROM verdict WHERE 0 NOT IN (node, observer)"),
+              "a verdict across the cut is no false positive")
 
 
 def connections():

@@ -225,7 +225,7 @@ static void false_suspicions_are_corrected(void)
      * which removes node 1 too.  After its next heartbeat, node 1 joins node 0 again and has
      * no children. */
     g_autoptr(RunResult) result = run_binary("", "repair = grandparent",
-        "[failure f]\nkind = loss\nloss = 100 %\nnodes = 1\nends = from\nat = 10.25 s\nuntil = 13.6 s\n");
+        "[failure f]\nkind = loss\nloss = 99.9999 %\nnodes = 1\nends = from\nat = 10.25 s\nuntil = 13.6 s\n");
     g_assert_cmpfloat(metric_value(result, "detections"), ==, 0);
     g_assert_cmpfloat(metric_value(result, "false_suspicions"), ==, 3);
     g_assert_cmpfloat(latency_at(result, 14, 1, NULL), ==, 10);

@@ -108,7 +108,7 @@ class RepairedTree(Flood):
 
     def silent(self, nodes):
         failed = {node for node in nodes if self.world.now >= self.heard[node] + self.keys["timeout"]}
-        self.world.verdicts += [(self.world.now, node) for node in failed]
+        self.world.verdicts += [(self.world.now, node, self.world.cut_between(self.node, node)) for node in failed]
         return failed
 
     def check_children(self):

@@ -218,16 +218,20 @@ static void many_sets_leave_a_set_alone(void)
     g_assert_cmpfloat(of_set(few, "delivery_ratio", "x"), <, 1);
 }
 
-/* On a ring, node 3 is cut off: it accuses 2 and 4, and they accuse it.  Node 7 crashes, which 6 and 8 notice. */
+/* On a ring, node 3 is not heard: it accuses 2 and 4, and they accuse it.  These are false positives unless it is cut
+ * off.  Node 7 crashes, which 6 and 8 notice. */
 static void verdicts_by_hand(void)
 {
-    for (uint32_t threads = 1; threads <= 3; threads++) {
-        g_autoptr(RunResult) result =
-            run_threads("[scenario]\nduration = 60 s\n" NETWORK FLOOD PER_NODE "[overlay]\nkind = ring\nnodes = 10\n"
+    for (uint32_t run = 0; run < 6; run++) {
+        uint32_t threads = 1 + run / 2;
+        bool is_reachable = run % 2;
+        g_autofree char *text =
+            g_strconcat("[scenario]\nduration = 60 s\n" NETWORK FLOOD PER_NODE "[overlay]\nkind = ring\nnodes = 10\n"
                         "detector = heartbeat\n[nodes cut]\nmembers = 3..3\n"
-                        "[failure cut]\nkind = partition\nnodes = nodes(cut)\nat = 10 s\n"
-                        "[failure crash]\nkind = crash\nnodes = 7\nat = 40 s\n",
-                        0, threads);
+                        "[failure crash]\nkind = crash\nnodes = 7\nat = 40 s\n"
+                        "[failure cut]\nnodes = nodes(cut)\nat = 10 s\n",
+                        is_reachable ? "kind = loss\nloss = 99.9999 %\n" : "kind = partition\n", NULL);
+        g_autoptr(RunResult) result = run_threads(text, 0, threads);
         unsigned pairs[2] = { 0 };
         SimTime before = 0;
         g_assert_cmpuint(result->verdicts->len, ==, 6);
@@ -240,9 +244,9 @@ static void verdicts_by_hand(void)
         }
         g_assert_cmpuint(pairs[0], ==, 32 + 34 + 23 + 43);
         g_assert_cmpuint(pairs[1], ==, 67 + 87);
-        g_assert_cmpfloat(metric_value(result, "false_suspicions"), ==, 4);
-        g_assert_cmpfloat(metric_value(result, "false_victims"), ==, 3);
-        g_assert_cmpfloat(of_set(result, "false_victims", "cut"), ==, 1);
+        g_assert_cmpfloat(metric_value(result, "false_suspicions"), ==, 4 * is_reachable);
+        g_assert_cmpfloat(metric_value(result, "false_victims"), ==, 3 * is_reachable);
+        g_assert_cmpfloat(of_set(result, "false_victims", "cut"), ==, is_reachable);
         g_assert_cmpint(node_row(result, 7)->down, ==, 20 * SIM_S);
     }
 }
