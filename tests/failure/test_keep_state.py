@@ -87,6 +87,25 @@ def only_the_gap():
     equal(values(relay, "false_victims", KEEP), [0], "a tree does not blame its neighbors for its own downtime")
 
 
+def links_of_a_tree():
+    """Node 1 of a binary tree of depth 3 has 6 nodes below it.  A publication is due every 100 ms."""
+    tree = ("[scenario]\nreplications = 1\n[network]\nlatency = 10 ms\n[overlay]\nkind = kary-tree\narity = 2\n"
+            "nodes = 15\n[workload w]\nkind = publish\ninterval = 100 ms\nduration = 20 s\n[failure f]\nkind = crash\n"
+            "nodes = {}\nat = 10.05 s\nrecover-after = {}\nkeep-state = yes\n[protocol]\nkind = tree\nrepair = {}\n")
+    names = "deliveries hops_max false_suspicions"
+    for node in 0, 1:
+        for repair in "root", "grandparent", "backup":
+            equal(values(tree.format(node, "10 ms", repair), names), [200 * 14, 3, 0],
+                  f"repair = {repair}: node {node} keeps its links between two publications")
+
+    equal(values(tree.format(1, "1 s", "root"), names), [200 * 14 - 10 * 7, 3, 0], "only its downtime is missed")
+    equal(values(tree.format(1, "1 s", "root\nrecover = yes"), names + " duplicates"), [200 * 14, 3, 0, 0],
+          "and fetched once")
+    for downtime in "2.4 s", "2.9 s", "3.6 s", "6 s":
+        equal(values(tree.format(1, downtime, "root\nrecover = yes"), "deliveries false_suspicions"), [200 * 14, 0],
+              f"after {downtime}, all is fetched, and no running node is declared failed")
+
+
 def python_protocol():
     """At 8 s, node 2 gets the 4 publications that node 1 got at 4 s.  Then it crashes."""
     scenario = f"{CHAIN}kind = fetch\n".replace("4500 ms", "9 s")
@@ -166,6 +185,6 @@ const Failure *const banyan_failures[] = { &own, NULL };
     check("keeps its state" not in said, "which is not taken for the built-in one", said)
 
 
-for test in only_the_gap, python_protocol, dynamic_overlays, screens, restart_at_once, own_key:
+for test in only_the_gap, links_of_a_tree, python_protocol, dynamic_overlays, screens, restart_at_once, own_key:
     test()
 end()

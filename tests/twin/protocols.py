@@ -70,8 +70,11 @@ class RepairedTree(Flood):
         self.after(-world.now % self.keys["heartbeat"], self.beat)
 
     def resume(self):
-        self.children = set()
-        if self.node != self.root:
+        longest = self.keys["timeout"] + self.keys["heartbeat"]
+        kept = {node for node in self.targets() if self.world.now - self.heard[node] < longest}
+        self.heard.update(dict.fromkeys(kept, self.world.now))
+        self.children &= kept
+        if self.node != self.root and self.parent not in kept:
             self.orphan(self.path)
 
     def after(self, delay, action):

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* A node of a tree restarts.  With its state, it has its publications, but its links are as doubtful as after any
- * restart.  So it attaches again, without a verdict on its neighbors, and requests only what it has missed. */
+/* A node of a tree restarts with its state.  It keeps its publications, and requests only what it has missed.  It also
+ * keeps its links, unless their timeout has passed or their connection has broken. */
+#include "protocol/connection.h"
 #include "protocol/tree/tree.h"
 
 bool *tree_sources_below(const TreeShared *shared, const ProtocolScope *scope)
@@ -29,6 +30,29 @@ void tree_catch_up(Node *self, uint32_t tree)
     }
 }
 
+/* Returns false if the neighbor has ended the link.  Its timeout began up to one heartbeat after it was last heard.
+ * The silence during the own downtime is no reason for a verdict, so a link that remains gets a whole timeout. */
+static bool link_resume(Node *self, SimTime *heard)
+{
+    const TreeConfig *config = node_config(self);
+    if (node_has_connections(self) || node_now(self) - *heard - config->heartbeat >= config->timeout)
+        return false;
+
+    *heard = node_now(self);
+    return true;
+}
+
+static void children_resume(Node *self, TreeView *view)
+{
+    uint32_t kept = 0;
+    for (uint32_t i = 0; i < view->count; i++)
+        if (link_resume(self, &view->children[i].heard))
+            view->children[kept++] = view->children[i];
+
+    view->count = kept;
+    view->changes |= TREE_CHILDREN_CHANGED;
+}
+
 static void view_resume(Node *self, uint32_t tree)
 {
     const TreeConfig *config = node_config(self);
@@ -38,11 +62,17 @@ static void view_resume(Node *self, uint32_t tree)
         return;
     }
 
-    view->count = 0;
-    view->changes |= TREE_CHILDREN_CHANGED;
+    children_resume(self, view);
+    for (uint32_t i = 0; i < view->count; i++)
+        tree_ask_rest(self, tree, view->children[i].node);
+
     view->lost = NODE_NONE;
-    if (!tree_is_root(self, tree))
+    if (view->parent != NODE_NONE && link_resume(self, &view->heard)) {
+        tree_climb_again(self, tree);
+        tree_ask_rest(self, tree, view->parent);
+    } else if (!view->is_root) {
         tree_orphan(self, tree, true);
+    }
 }
 
 void tree_resume(Node *self)
