@@ -151,6 +151,15 @@ for words in ("would have come along 0 → 1 → 2 → 3 → 4 → 5 → 6 → 7
               "7 not sent: node 7 was down"):
     says(0, words, "the story of a miss", "why", chain(more=SEVENTH), "--node", 8)
 says(0, "node 7 was down at the time of publication 0", "a node that was down", "why", "chain.ini", "--node", 7)
+for failed, node in (0, 1), (1, 3):
+    restart = write("restart.ini", "[scenario]\nreplications = 1\n[network]\nlatency = 5 ms\n[overlay]\n"
+                    "kind = kary-tree\narity = 2\nnodes = 7\n[protocol]\nkind = tree\nrepair = root\nnew-root = no\n"
+                    "[workload news]\nkind = publish\ninterval = 100 ms\nduration = 5 s\n[failure power]\n"
+                    f"kind = crash\nnodes = {failed}\nat = 1.05 s\nrecover-after = 1040 ms\n")
+    says(0, f"node {failed} had restarted at 2.09 s", "a running node is not said to be down", "why", restart,
+         "--node", node, "--publication", 21)
+says(0, "node 1 was down (since 1.05 s)", "but it was before its restart", "why", restart, "--node", 3,
+     "--publication", 20)
 got = ask("why", chain())
 equal((got["missed"], got["expected"]), (0, 9), "nothing is missed")
 
