@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "core/error.h"
+#include "core/hash.h"
 #include "core/spelling.h"
 
 typedef struct { const char *name; double factor; } UnitName;
@@ -186,6 +187,16 @@ char **parse_list(const char *text)
     return (char **)g_ptr_array_free(items, FALSE);
 }
 
+/* Writes the fewest digits that give the same number when the text is parsed. */
+static void write_shortest(char *text, gint size, double value)
+{
+    static const char *const shorter[] = { "%.15g", "%.16g" };
+    for (size_t i = 0; i < G_N_ELEMENTS(shorter); i++)
+        if (g_ascii_strtod(g_ascii_formatd(text, size, shorter[i], value), NULL) == value)
+            return;
+    g_ascii_formatd(text, size, "%.17g", value);
+}
+
 char *format_number(double value)
 {
     if (isnan(value))
@@ -193,13 +204,19 @@ char *format_number(double value)
     if (value == 0)
         return g_strdup("0"); /* and "-0" */
 
-    /* Use the fewest digits that give the same number when the text is parsed. */
-    static const char *const formats[] = { "%.15g", "%.16g", "%.17g" };
-    char text[G_ASCII_DTOSTR_BUF_SIZE];
-    for (size_t i = 0; i < G_N_ELEMENTS(formats); i++) {
-        g_ascii_formatd(text, sizeof text, formats[i], value);
-        if (g_ascii_strtod(text, NULL) == value)
-            break;
-    }
-    return g_strdup(text);
+    /* The C library is slow, and most numbers of an export occur many times. */
+    typedef struct {
+        double value;
+        char text[sizeof "-1.2345678901234567e-308"];
+    } KnownNumber;
+    static _Thread_local KnownNumber recent[1024];
+
+    guint64 bits;
+    memcpy(&bits, &value, sizeof bits);
+    bits ^= bits >> 32; /* round numbers differ only in the upper half */
+    KnownNumber *known = &recent[hash_u64(&bits) % G_N_ELEMENTS(recent)];
+    if (known->value != value)
+        write_shortest(known->text, sizeof known->text, value);
+    known->value = value;
+    return g_strdup(known->text);
 }
