@@ -93,6 +93,8 @@ const Family families[] = {
         ROW("overlay.k", "*2, 3, 5"),
         ROW("overlay.heartbeat", "0.5 P, 1 P, *2 P, 4 P, 8 P, 16 P, 32 P"),
         ROW("overlay.timeout", "2.5 overlay.heartbeat"),
+        ROW("overlay.refine", "30 overlay.heartbeat"),
+        ROW("scenario.settle", "10 overlay.refine"),
         ROW("protocol.nack", "no, *yes"),
         ROW("protocol.wait", "1 H"),
         ROW("protocol.keep", "1 h"),
@@ -120,6 +122,7 @@ const Family families[] = {
 
     { "splitstream", "splitstream", FAMILY_PLAIN, KEYS(
         PASTRY("1, *2, 3, 4"),
+        ROW("scenario.settle", "100 protocol.heartbeat"),
         ROW("protocol.stripes", "2 ^ overlay.digit-bits"),
         ROW("protocol.out-degree", "protocol.stripes + 2, *4 protocol.stripes")) },
 

@@ -272,7 +272,8 @@ static void key_set(Ini *keys, const Question *question, const char *path, const
     if (!dot || strcmp(value, LEFT_OUT) == 0)
         return;
     g_autofree char *section = g_strndup(path, (size_t)(dot - path));
-    if (strcmp(section, "overlay") == 0 && question->overlay_stays)
+    bool is_of_overlay = strcmp(section, "overlay") == 0 || strcmp(path, "scenario.settle") == 0;
+    if (is_of_overlay && question->overlay_stays)
         return;
 
     const char *name = NULL;
