@@ -54,15 +54,16 @@ char *export_csv_of(const Samples *samples, const GArray *chosen)
 {
     GString *out = g_string_new("variant,point,metric,mean,ci_low,ci_high,n,min,max,pooled\n");
     for (guint v = 0; v < samples->variants->len; v++)
-        for (guint p = 0; p < samples->points->len; p++)
-            for (guint i = 0; i < (chosen ? chosen->len : samples->metrics->len); i++) {
-                guint m = chosen ? g_array_index(chosen, guint, i) : i;
-                if (!samples_has_field(samples, v, p, m)) continue;
+        for (guint p = 0; p < samples->points->len; p++) {
+            g_autoptr(GArray) fields = samples_fields(samples, v, p, chosen);
+            for (guint i = 0; i < fields->len; i++) {
+                guint m = g_array_index(fields, guint, i);
                 Estimate mean = samples_mean(samples, v, p, m);
                 double values[] = { mean.value, mean.low, mean.high, (double)mean.count, mean.least, mean.most,
                                     samples_cell(samples, v, p, m)->pooled.value };
                 add_line(out, samples, v, p, m, values, G_N_ELEMENTS(values));
             }
+        }
     return g_string_free(out, FALSE);
 }
 
@@ -143,8 +144,11 @@ char *export_quantiles(const Samples *samples)
     GString *out = g_string_new("variant,point,metric,quantile,value,ci_low,ci_high,coverage,n\n");
     QuantileRanks ranks[G_N_ELEMENTS(shares)] = { 0 };
     for (guint v = 0; v < samples->variants->len; v++)
-        for (guint p = 0; p < samples->points->len; p++)
-            for (guint m = 0; m < samples->metrics->len; m++) write_quantiles(samples, v, p, m, ranks, out);
+        for (guint p = 0; p < samples->points->len; p++) {
+            g_autoptr(GArray) fields = samples_fields(samples, v, p, NULL);
+            for (guint i = 0; i < fields->len; i++)
+                write_quantiles(samples, v, p, g_array_index(fields, guint, i), ranks, out);
+        }
     return g_string_free(out, FALSE);
 }
 

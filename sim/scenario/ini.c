@@ -68,6 +68,7 @@ Section *ini_add(Ini *text, const Section *section)
     Section *added = g_memdup2(section, sizeof *section);
     added->entries = g_array_new(FALSE, FALSE, sizeof(Entry));
     added->index = text->index;
+    added->position = text->sections->len;
     g_ptr_array_add(text->sections, added);
     if (!g_hash_table_contains(text->index, added)) g_hash_table_add(text->index, added);
     return added;
@@ -77,7 +78,7 @@ Entry *section_entry(const Section *section, const char *key)
 {
     for (guint i = 0; i < section->entries->len; i++) {
         Entry *entry = &g_array_index(section->entries, Entry, i);
-        if (strcmp(entry->key, key) == 0) return entry;
+        if (entry->key[0] == key[0] && strcmp(entry->key, key) == 0) return entry; /* saves most calls */
     }
     return NULL;
 }

@@ -32,6 +32,7 @@ typedef struct IniSection {
     const char *kind, *name;    /* the two words in [kind NAME]; name is NULL in [kind] */
     const char *title;          /* kind and name, such as "failure storm" */
     int line;
+    guint position;             /* the number of sections that its Ini had before ini_add() */
     GArray *entries;            /* array of Entry, in the order of the file; no key is repeated */
     Keys *keys;                 /* the entries as Keys; only set while scenario_make() reads them */
     GHashTable *index;          /* that of the Ini which has this section */

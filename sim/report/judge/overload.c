@@ -73,6 +73,21 @@ static void remove_passed(const Samples *samples, guint variant, guint point, GH
         g_hash_table_remove(runs, GUINT_TO_POINTER(sqlite3_column_int64(row, 0)));
 }
 
+/* Returns the metrics (guint) that can show overload.  They are found once, because each row asks several times. */
+static const GArray *telling_metrics(const Samples *samples)
+{
+    GArray *metrics = g_dataset_get_data(samples, "metrics of overload");
+    if (metrics)
+        return metrics;
+
+    metrics = g_array_new(FALSE, FALSE, sizeof(guint));
+    for (guint m = 0; m < samples->metrics->len; m++)
+        if (overload_is_shown_by(samples_metric(samples, m)))
+            g_array_append_val(metrics, m);
+    g_dataset_set_data_full(samples, "metrics of overload", metrics, (GDestroyNotify)g_array_unref);
+    return metrics;
+}
+
 static RunCounts count_runs(const Samples *samples, guint variant, guint point, uint32_t first, uint32_t count)
 {
     /* Sets of replications.  A run whose load was not checked is in neither. */
@@ -80,11 +95,10 @@ static RunCounts count_runs(const Samples *samples, guint variant, guint point, 
     g_autoptr(GHashTable) overloaded = g_hash_table_new(NULL, NULL);
     g_autoptr(GHashTable) with_nodes = g_hash_table_new(NULL, NULL);
 
-    for (guint m = 0; m < samples->metrics->len; m++) {
+    const GArray *metrics = telling_metrics(samples);
+    for (guint k = 0; k < metrics->len; k++) {
+        guint m = g_array_index(metrics, guint, k);
         double limit = limit_of(samples_metric(samples, m), false);
-        if (isinf(limit))
-            continue;
-
         guint runs;
         const Sample *list = samples_of(samples, variant, point, m, &runs);
         for (guint i = 0; i < runs; i++) {

@@ -288,8 +288,9 @@ static void add_conditions(Description *setup)
 static void add_cases(Description *setup, const SweepKey *cases)
 {
     guint shown = 0;
+    g_autoptr(GPtrArray) rows = description_rows_by_case(setup, cases);
     for (guint i = 0; i < cases->count; i++) {
-        g_auto(Description) own = description_of_case(setup, i);
+        g_auto(Description) own = description_of_case(setup, rows->pdata[i]);
         if (!own.rows->len || ++shown > MAX_CASES)
             continue;
 

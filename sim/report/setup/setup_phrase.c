@@ -13,23 +13,29 @@
 #include "scenario/cases.h"
 #include "scenario/look.h"
 
-/* Takes `rows`, of which each sweep point has `variants`.  Selects their sections from `candidates`. */
-static Description description_of_rows(const Samples *samples, GArray *rows, guint variants,
-                                       const GPtrArray *candidates)
+static gint by_position(gconstpointer a, gconstpointer b)
+{
+    return (gint)(*(const Section *const *)a)->position - (gint)(*(const Section *const *)b)->position;
+}
+
+/* Takes `rows`, of which each sweep point has `variants`.  Selects their sections from `shared`, in its order. */
+static Description description_of_rows(const Samples *samples, GArray *rows, guint variants, const Ini *shared)
 {
     Description setup = { .samples = samples, .rows = rows, .sections = g_ptr_array_new(), .text = g_string_new("") };
     setup.told = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
     setup.variants = rows->len ? variants : 0;
 
-    g_autoptr(GHashTable) titles = g_hash_table_new(g_str_hash, g_str_equal);
+    g_autoptr(GHashTable) selected = g_hash_table_new(NULL, NULL);
     for (guint i = 0; i < rows->len; i++) {
         const GPtrArray *sections = description_settings(&setup, i)->sections;
-        for (guint s = 0; s < sections->len; s++)
-            g_hash_table_add(titles, (gpointer)((const Section *)sections->pdata[s])->title);
+        for (guint s = 0; s < sections->len; s++) {
+            const Section *own = sections->pdata[s];
+            Section *section = ini_section(shared, own->type, own->name);
+            if (section && g_hash_table_add(selected, section))
+                g_ptr_array_add(setup.sections, section);
+        }
     }
-    for (guint i = 0; i < candidates->len; i++)
-        if (g_hash_table_contains(titles, ((const Section *)candidates->pdata[i])->title))
-            g_ptr_array_add(setup.sections, candidates->pdata[i]);
+    g_ptr_array_sort(setup.sections, by_position);
 
     setup.transports = description_transports(&setup);
     return setup;
@@ -50,18 +56,24 @@ Description description_new(const Samples *samples, const GArray *variants, cons
     }
 
     const Ini *shared = settings_shared(samples, all_variants ? NULL : variants);
-    return description_of_rows(samples, rows, all_variants ? samples->variants->len : variants->len, shared->sections);
+    return description_of_rows(samples, rows, all_variants ? samples->variants->len : variants->len, shared);
 }
 
-Description description_of_case(const Description *setup, guint place)
+GPtrArray *description_rows_by_case(const Description *setup, const SweepKey *cases)
 {
-    GArray *rows = g_array_new(FALSE, FALSE, sizeof(RowId));
-    for (guint i = 0; i < setup->rows->len; i++)
-        if (sweep_case(setup->samples, description_row(setup, i)->point) == place)
-            g_array_append_vals(rows, description_row(setup, i), 1);
+    GPtrArray *by_case = g_ptr_array_new_with_free_func((GDestroyNotify)g_array_unref);
+    for (guint i = 0; cases && i < cases->count; i++)
+        g_ptr_array_add(by_case, g_array_new(FALSE, FALSE, sizeof(RowId)));
+    for (guint i = 0; cases && i < setup->rows->len; i++)
+        g_array_append_vals(by_case->pdata[cases->places[description_row(setup, i)->point]], description_row(setup, i),
+                            1);
+    return by_case;
+}
 
+Description description_of_case(const Description *setup, GArray *rows)
+{
     Description own =
-        description_of_rows(setup->samples, rows, setup->variants, settings_shared(setup->samples, NULL)->sections);
+        description_of_rows(setup->samples, g_array_ref(rows), setup->variants, settings_shared(setup->samples, NULL));
     own.is_brief = setup->is_brief;
     return own;
 }

@@ -59,8 +59,9 @@ Description description_of_variant(const Description *setup, guint place);
 /* The same for several (guint). */
 Description description_of_variants(const Description *setup, const GArray *places);
 
-/* Describes only the rows of case number `place`; there may be none. */
-Description description_of_case(const Description *setup, guint place);
+/* Returns for each case its rows, as a GArray of RowId that may be empty.  `cases` may be NULL. */
+GPtrArray *description_rows_by_case(const Description *setup, const SweepKey *cases);
+Description description_of_case(const Description *setup, GArray *rows);
 
 void description_clear(Description *setup);
 G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(Description, description_clear)

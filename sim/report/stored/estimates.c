@@ -49,7 +49,9 @@ static guint key_hash(gconstpointer data)
 {
     const guint prime = 1000003;
     const EntryKey *key = data;
-    return ((key->variant * prime + key->point) * prime + key->metric) * prime + key->against;
+
+    /* The metrics of a row are read one after the other, so their entries should be neighbors in the table. */
+    return ((key->variant * prime + key->point) * prime + key->against) * prime + key->metric;
 }
 
 static gboolean key_equal(gconstpointer a, gconstpointer b)
@@ -76,7 +78,7 @@ void samples_forget_estimates(Samples *samples)
 {
     g_clear_pointer(&samples->estimates, g_hash_table_unref);
     g_hash_table_remove_all(samples->extremes);
-    g_dataset_destroy(samples); /* the cache of times.c */
+    g_dataset_destroy(samples); /* the caches of other files */
 }
 
 static CellEstimates cell_compute(const Samples *samples, guint variant, guint point, guint metric)

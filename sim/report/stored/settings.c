@@ -4,6 +4,7 @@
 #include <json-glib/json-glib.h>
 #include <string.h>
 
+#include "core/hash.h"
 #include "core/units.h"
 #include "experiment/database/database.h"
 #include "experiment/database/old_defaults.h"
@@ -18,6 +19,7 @@ typedef struct StoredSettings {
     GHashTable *variants;  /* name of a variant → its index in the layers */
     GHashTable *spellings; /* spelling_key() → the value as [sweep] writes it */
     GHashTable *cache;     /* description of a request → its answer (Ini *) */
+    GHashTable *rows;      /* variant and point (guint64) → the answer of settings_of() */
     StoredValues *values;  /* of the keys that the scenario does not write */
 } StoredSettings;
 
@@ -80,6 +82,7 @@ void settings_load(Samples *samples, char *const *overrides)
         .variants = g_hash_table_new(g_str_hash, g_str_equal),
         .spellings = index_spellings(layers->axes),
         .cache = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, (GDestroyNotify)ini_free),
+        .rows = g_hash_table_new_full(hash_u64, g_int64_equal, g_free, (GDestroyNotify)ini_free),
     };
     for (guint v = 0; layers->variants[v]; v++)
         g_hash_table_insert(stored->variants, layers->variants[v], GUINT_TO_POINTER(v));
@@ -93,6 +96,7 @@ void settings_unload(Samples *samples)
         return;
 
     g_hash_table_unref(stored->cache);
+    g_hash_table_unref(stored->rows);
     g_hash_table_unref(stored->spellings);
     g_hash_table_unref(stored->variants);
     stored_values_free(stored->values);
@@ -160,13 +164,13 @@ static const Ini *remember(const Samples *samples, const char *request, Ini *ans
 const Ini *settings_of(const Samples *samples, guint variant, guint point)
 {
     g_assert(variant < samples->variants->len && point < samples->points->len);
-    g_autofree char *request = g_strdup_printf("variant %u at %u", variant, point);
-    const Ini *known = g_hash_table_lookup(samples->settings->cache, request);
-    if (known)
-        return known;
-
-    Ini *merged = merge(samples->settings, samples_variant(samples, variant), samples_point(samples, point));
-    return remember(samples, request, merged);
+    guint64 row = (guint64)variant << 32 | point;
+    Ini *merged = g_hash_table_lookup(samples->settings->rows, &row);
+    if (!merged) {
+        merged = merge(samples->settings, samples_variant(samples, variant), samples_point(samples, point));
+        g_hash_table_insert(samples->settings->rows, g_memdup2(&row, sizeof row), merged);
+    }
+    return merged;
 }
 
 const char *settings_of_experiment(const Samples *samples, const char *key)
@@ -280,8 +284,8 @@ GArray *settings_differing(const Samples *samples, const GArray *variants)
 const Section *settings_section(const Ini *settings, const char *title)
 {
     size_t length = strcspn(title, " ");
-    g_autofree char *kind = g_strndup(title, length);
-    const SectionKind *type = section_kind(kind);
+    g_autofree char *kind = title[length] ? g_strndup(title, length) : NULL;
+    const SectionKind *type = section_kind(kind ? kind : title);
     const char *name = title[length] ? title + length + 1 : NULL;
     return type ? ini_section(settings, type, name) : NULL;
 }
