@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* A priority queue for shortest paths and spanning trees. */
 #pragma once
+#include "core/memory.h"
 #include "graph/graph.h"
 
 /* Items are ordered by `key`, then `low`, then `high`. */
@@ -16,6 +17,23 @@ typedef struct {
     size_t count, room;
 } Heap;
 
-void heap_push(Heap *heap, HeapItem item);
+enum { HEAP_WAYS = 4 };         /* children per node; the heap has half the depth of a binary heap */
+
+static inline bool heap_is_before(const HeapItem *a, const HeapItem *b)
+{
+    if (a->key != b->key) return a->key < b->key;
+    if (a->low != b->low) return a->low < b->low;
+    return a->high < b->high;
+}
+
+static ALWAYS_INLINE void heap_push(Heap *heap, HeapItem item)
+{
+    list_grow(heap->items, heap->count, heap->room);
+    size_t i = heap->count++;
+    for (; i && heap_is_before(&item, &heap->items[(i - 1) / HEAP_WAYS]); i = (i - 1) / HEAP_WAYS)
+        heap->items[i] = heap->items[(i - 1) / HEAP_WAYS];
+    heap->items[i] = item;
+}
+
 bool heap_pop(Heap *heap, HeapItem *out);
 void heap_clear(Heap *heap);

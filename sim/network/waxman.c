@@ -43,7 +43,8 @@ static void draw_links(const Config *config, const Point *at, Random *random, GA
     double scale = config->degree * n / 2 / sum;
     for (NodeId a = 0; a < n; a++)
         for (NodeId b = a + 1; b < n; b++) {
-            if (!(random_unit(random) < scale * exp(-distance(at, a, b) / reach))) continue;
+            double draw = random_unit(random);
+            if (!(draw < scale && draw < scale * exp(-distance(at, a, b) / reach))) continue;    /* exp() is slow */
             RouterLink link = { a, b, (SimTime)llround(distance(at, a, b)) };
             g_array_append_val(links, link);
         }

@@ -58,6 +58,9 @@ static const Case cases[] = {
     { "two_feeds", RESTARTED_TREE "parents = 2\n[protocol]\nkind = flood\n" },
     /* The threads share the cache of shortest paths between routers. */
     { "routers", "[network]\nlatency = barabasi-albert(500, 2, uniform(1 ms, 4 ms))\naccess = 10 ms\n" FLOOD PUBLICATIONS },
+    /* So many routers are searched in pairs; a gossiping node soon gets its row. */
+    { "router_pairs", "[network]\nlatency = barabasi-albert(1200, 2, uniform(1 ms, 4 ms))\naccess = 10 ms\n"
+      "[overlay]\nkind = complete\nnodes = 300\n[protocol]\nkind = gossip\n" PUBLICATIONS },
     { "links", "[network]\nlatency = uniform(10 ms, 50 ms)\n" FLOOD PUBLICATIONS
       "[failure slow]\nkind = slow\nfraction = 20 %\nfactor = 3\nat = 1 s\n"
       "[failure cut]\nkind = link-cut\nat = 1100 ms\nuntil = 2 s\nfraction = 10 %\n"
