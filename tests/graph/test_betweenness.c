@@ -17,6 +17,15 @@ static void nodes_of_a_chain(void)
     assert_scores(5, a, b, 4, (const double[]){ 0, 6, 8, 6, 0 });
 }
 
+/* Both chains have the same degrees, and the first one comes twice. */
+static void kept_scores_serve_only_their_graph(void)
+{
+    const NodeId a[] = { 0, 2, 1, 3 }, b[] = { 2, 1, 3, 4 };
+    nodes_of_a_chain();
+    assert_scores(5, a, b, 4, (const double[]){ 0, 8, 6, 6, 0 });
+    nodes_of_a_chain();
+}
+
 static void centre_of_a_star(void)
 {
     const NodeId a[] = { 0, 0, 0, 0 }, b[] = { 1, 2, 3, 4 };
@@ -62,5 +71,6 @@ int main(int argc, char **argv)
     g_test_add_func("/betweenness/two_shortest_paths_share_the_score", two_shortest_paths_share_the_score);
     g_test_add_func("/betweenness/separate_components", separate_components);
     g_test_add_func("/betweenness/more_paths_than_a_double_holds", more_paths_than_a_double_holds);
+    g_test_add_func("/betweenness/kept_scores_serve_only_their_graph", kept_scores_serve_only_their_graph);
     return g_test_run();
 }
