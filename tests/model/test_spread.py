@@ -135,6 +135,17 @@ def draws():
               f"{spread} avoids a silent server while a call is open there")
 
 
+def many_servers():
+    """A burst of as many calls as there are servers gives each server one, so none waits."""
+    burst = """overlay: nodes = 151
+process replica: count = 150; node = 1..150
+link 0-1: latency = 40 ms
+link 0-2: latency = 40 ms
+rpc r: service-time = 10 ms
+rpc-client c: calls = 150; arrivals = 0 s; spread = least-request"""
+    near(measure("rpc_latency_mean_ms", burst), 80 + 10, "least-request finds each idle server", absolute=1e-6)
+
+
 def connected_servers():
     """The rules that compare loads connect to all servers, and choose among those that have accepted."""
     for spread in "two-choices", "least-request":
@@ -176,6 +187,7 @@ def remarks():
 load()
 pick_first()
 draws()
+many_servers()
 connected_servers()
 remarks()
 end()

@@ -25,6 +25,7 @@ void rpc_enable_balancer(RpcBalancer *balancer)
         balancer->channels[i]->balancer = balancer;
         balancer->channels[i]->position = i;
         balancer->channels[i]->is_pooled = compares_load(balancer);
+        balancer_update(balancer->channels[i]);
     }
 }
 
@@ -32,6 +33,15 @@ static uint32_t open_calls(const RpcChannel *channel)
 {
     g_assert(channel->resting <= channel->calls.length);
     return channel->calls.length - channel->resting;
+}
+
+void balancer_update(const RpcChannel *channel)
+{
+    if (!channel->balancer)
+        return;
+
+    uint64_t *word = &channel->balancer->idle[channel->position / 64], bit = 1ULL << channel->position % 64;
+    *word = channel_is_ready(channel) && !open_calls(channel) ? *word | bit : *word & ~bit;
 }
 
 static bool is_candidate(const Candidates *candidates, uint32_t server)
@@ -67,6 +77,28 @@ static uint32_t draw_among(const Candidates *candidates, bool by_load)
     }
 }
 
+/* Like draw_among() by load.  It looks at no channel if one is idle, as is usual with many servers. */
+static uint32_t draw_least_loaded(const Candidates *candidates)
+{
+    const uint64_t *idle = candidates->balancer->idle;
+    uint32_t ties = 0, at = 0;
+    for (uint32_t i = 0; 64 * i < candidates->balancer->count; i++)
+        ties += (uint32_t)__builtin_popcountll(idle[i]);
+    if (!ties || candidates->hedged)
+        return draw_among(candidates, true);
+
+    int skipped = (int)random_below(candidates->random, ties);
+    while (skipped >= __builtin_popcountll(idle[at]))
+        skipped -= __builtin_popcountll(idle[at++]);
+
+    uint64_t word = idle[at];
+    for (; skipped; skipped--)
+        word &= word - 1;
+    uint32_t server = 64 * at + (uint32_t)__builtin_ctzll(word);
+    g_assert(is_candidate(candidates, server) && !open_calls(candidates->balancer->channels[server]));
+    return server;
+}
+
 /* The first draw usually hits a candidate, and saves looking at all servers. */
 static uint32_t draw_server(const Candidates *candidates)
 {
@@ -98,7 +130,7 @@ uint32_t balancer_choose(const RpcBalancer *balancer, const RpcFuture *hedged)
     Candidates candidates = { balancer, hedged, NO_SERVER, ipc_random(any->rpc->ipc, any->host) };
     uint32_t server;
     if (balancer->rule == RPC_LEAST_REQUEST)
-        server = draw_among(&candidates, true);
+        server = draw_least_loaded(&candidates);
     else if (balancer->rule == RPC_TWO_CHOICES)
         server = better_of_two(candidates);
     else

@@ -63,6 +63,7 @@ static void hedge_start(RpcFuture *call, RpcChannel *channel)
         .item = hedge->item, .rpc = rpc, .channel = channel, .call = call, .attempt = call->attempt, .link.data = hedge
     };
     g_queue_push_tail_link(&channel->calls, &hedge->link);
+    balancer_update(channel);
 
     g_assert(call->attempt < ATTEMPTS_MOST);
     channel->totals->calls.retries += call->attempt > 0;

@@ -186,6 +186,7 @@ void unread_free(Rpc *rpc);                             /* at the end of the run
 /* rpc_balancer.c */
 /* Returns the index of the channel for an attempt.  If it can, it avoids the servers at which `hedged` is open. */
 uint32_t balancer_choose(const RpcBalancer *balancer, const RpcFuture *hedged);
+void balancer_update(const RpcChannel *channel);        /* call it when its open calls or its readiness have changed */
 bool balancer_reaches_none(const RpcBalancer *balancer);
 void balancer_attempt_failed(const RpcChannel *channel);
 RpcChannel *channel_successor(const RpcChannel *channel);       /* with failover or RPC_PICK_FIRST; else NULL */
