@@ -159,6 +159,41 @@ static void a_long_run_keeps_the_time_around_its_failure(void)
     }
 }
 
+static RunResult *run_with_room(const Plan *plan, uint32_t packets)
+{
+    Recording recording = world_recording(plan->scenarios[0], 0, true);
+    recording.sequence = packets;
+    return world_run(plan->scenarios[0], 1, &recording, NULL);
+}
+
+/* The starts of the processes fill more than the older half of the table.  The rule is applied to all steps here. */
+static void the_steps_of_many_processes_are_kept(void)
+{
+    enum { PACKETS = 8, ROWS = 8 * PACKETS };
+    g_autoptr(Plan) plan = plan_text(RPC("3 s", "200",
+                                         "[process idle]\ncount = 40\nnode = 1\n"
+                                         "[failure f]\nkind = crash\nnodes = 0\nat = 2 s\n"));
+    g_autoptr(RunResult) all = run_with_room(plan, 1 << 20), some = run_with_room(plan, PACKETS);
+    g_autoptr(GPtrArray) kept = g_ptr_array_new();
+    for (guint i = 0; i < all->steps->len; i++) {
+        StepRow *row = &g_array_index(all->steps, StepRow, i);
+        bool is_before = row->time <= 2 * SIM_S;
+        for (guint old = is_before && kept->len >= ROWS ? kept->len / 2 : 0; old-- > 0;)
+            if (!g_str_has_prefix(((StepRow *)kept->pdata[old])->event, "proc."))
+                g_ptr_array_remove_index(kept, old);
+        if (is_before || kept->len < 2 * ROWS)
+            g_ptr_array_add(kept, row);
+    }
+
+    g_assert_cmpuint(kept->len, <, all->steps->len / 2);
+    g_assert_cmpuint(some->steps->len, ==, kept->len);
+    for (guint i = 0; i < kept->len; i++) {
+        const StepRow *got = &g_array_index(some->steps, StepRow, i), *want = kept->pdata[i];
+        g_assert_cmpint(got->time, ==, want->time);
+        g_assert_cmpstr(got->event, ==, want->event);
+    }
+}
+
 static void recording_does_not_change_the_run(void)
 {
     g_autoptr(RunResult) recorded = run_recorded(RPC("3 s", "20", ""), 0, NULL);
@@ -181,5 +216,6 @@ int main(int argc, char **argv)
     g_test_add_func("/sequence/conditions_for_recording", conditions_for_recording);
     g_test_add_func("/sequence/a_long_run_keeps_the_time_around_its_failure", a_long_run_keeps_the_time_around_its_failure);
     g_test_add_func("/sequence/recording_does_not_change_the_run", recording_does_not_change_the_run);
+    g_test_add_func("/sequence/the_steps_of_many_processes_are_kept", the_steps_of_many_processes_are_kept);
     return g_test_run();
 }
