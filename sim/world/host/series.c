@@ -76,16 +76,22 @@ static void points_add(World *world, guint first, const char *metric, const char
 static void accounts_sample(World *world, guint first)
 {
     Ipc *ipc = world->models->ipc;
-    for (unsigned i = 0; i < ipc_account_count(ipc); i++) {
+    double waiting = 0, balance = 0;
+    for (unsigned i = 0, count = ipc_account_count(ipc); i < count; i++) {
         const Account *account = ipc_account_at(ipc, i);
-        g_autofree char *metric = g_strdelimit(g_strconcat(account->model, "_queued", NULL), "-", '_');
         bool is_of_calls = g_str_equal(account->model, RPC_ACCOUNTS);
-        double balance = (double)account_balance(account);
-        double waiting = is_of_calls ? (double)rpc_calls_of(ipc, account->object).open : balance;
+        balance += (double)account_balance(account);
+        waiting = is_of_calls ? waiting + (double)rpc_calls_of(ipc, account->object).open : balance;
 
+        /* There can be thousands of accounts, so those that only add to the same total do so together. */
+        if (i >= MAX_OBJECTS && i + 1 < count && g_str_equal(account->model, ipc_account_at(ipc, i + 1)->model))
+            continue;
+
+        g_autofree char *metric = g_strdelimit(g_strconcat(account->model, "_queued", NULL), "-", '_');
         points_add(world, first, metric, i < MAX_OBJECTS ? account->object : NULL, waiting);
         if (is_of_calls) /* these accounts also have the replies, whose calls are still open */
             point_add(world, first, "rpc_replies_in_flight", balance - waiting);
+        waiting = balance = 0;
     }
 }
 
