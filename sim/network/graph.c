@@ -12,8 +12,6 @@
 #include "graph/routers.h"
 #include "network/network.h"
 
-#define ROWS_MEMORY ((size_t)1 << 29)           /* cache for path lengths, bytes; enough for 11,000 routers */
-
 typedef struct {
     Routers routers;                            /* first member, so that routers_latency() accepts a Config */
     char *path, *attribute;
@@ -89,7 +87,7 @@ static void check(void *data, const Keys *keys)
     config->notes = notes_new(config, all, largest ? largest->nodes : all->nodes, filled);
     if (largest) topology_latencies(largest, config->attribute, units[config->unit], ns, NULL);
     Topology *used = config->topology = largest ? g_steal_pointer(&largest) : g_steal_pointer(&all);
-    config->routers = (Routers){ used->graph, paths_new(used->graph, ns, ROWS_MEMORY), used->x, used->y };
+    config->routers = (Routers){ used->graph, paths_new(used->graph, ns, PATHS_MEMORY), used->x, used->y };
 }
 
 static void clear(void *data)

@@ -8,8 +8,6 @@
 #include "graph/places.h"
 #include "network/network.h"
 
-#define ROWS_MEMORY ((size_t)1 << 28)           /* size of the cache for path lengths, bytes; enough for 8,000 nodes */
-
 typedef struct {
     char *attribute;
     int unit, direction, missing;
@@ -47,7 +45,7 @@ static void *build(const void *data, const NetworkScope *scope, GError **error)
         return error_set(error, reason->code, "latency = link(%s): %s%s", config->attribute, reason->message,
                          unplaced ? "; add missing = neighbors" : ""), NULL;
     for (uint32_t i = 0; config->direction && i < graph->first[graph->nodes]; i++) ns[i] /= 2;
-    return paths_new(graph, ns, ROWS_MEMORY);
+    return paths_new(graph, ns, PATHS_MEMORY);
 }
 
 static void unbuild(void *paths) { paths_free(paths); }

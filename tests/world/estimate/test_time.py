@@ -73,6 +73,22 @@ for name, measured in ("churn-tree", 11.2), ("churn-protocols", 3.9):
     estimate = seconds(pathlib.Path(f"{HERE}/../../bench/waits/{name}.ini").read_text(encoding="utf-8"))
     check(measured / 2 <= estimate <= 2 * measured, f"{name}: the tries under churn count", estimate)
 
+# CPU seconds of tests/bench/survey/run.  In each, one part that grows faster than the events takes most of the time.
+FLOOD = "[protocol]\nkind = flood\n[workload w]\nkind = publish\npublications = 20\ninterval = 200 ms\n"
+LARGE = f"[overlay]\nkind = random-regular\ndegree = 8\nnodes = 10000\n{FLOOD}"
+ROUTERS = "[scenario]\nreplications = 1\n[network]\nlatency = barabasi-albert(10000, 2)\n"
+for name, scenario, measured in [
+        ("paths between routers", ROUTERS + LARGE, 1.1),
+        ("betweenness", f"{NETWORK}{LARGE}[failure f]\nkind = attack\nby = betweenness\ncount = 9\n", 3.2),
+        ("the routes of Narada", NETWORK.replace("\n", "\nsettle = 60 s\n", 1) +
+         f"[overlay]\nkind = narada\nnodes = 500\n{FLOOD}", 0.5)]:
+    estimate = seconds(scenario)
+    check(measured / 3 <= estimate <= 3 * measured, f"{name}: within a factor of three", estimate)
+
+# Such a run needs 25 MB.  A table of all distances would have 400 MB.
+megabytes = re.search(r"Memory +about (\d+) MB", text("check", write("s.ini", ROUTERS + LARGE)))
+check(megabytes and int(megabytes[1]) < 75, "a sparse overlay needs few paths between routers", megabytes)
+
 # A closed loop takes its plan from a second run without the failures.
 HOSTS = (f"{NETWORK}[overlay]\nnodes = 1000\n{TREE}[workload w]\nkind = publish\npublications = 20000\n"
          "[process a]\nnode = 0\n[process b]\nnode = 1\n")
