@@ -32,10 +32,10 @@ static double append_image(GString *out, const char *file, const char *class, gu
 
     const char *box = strstr(start, "viewBox=\"0 0 ");
     double width = box ? g_ascii_strtod(box + strlen("viewBox=\"0 0 "), NULL) : 0;
-    g_string_append_printf(out, "<div class=\"%s\" style=\"--legible:%.0fpx\">", class, width);
     g_string_append_printf(
-        out, "<svg font-family=\"Arial\" role=\"img\" aria-labelledby=\"" DOCUMENT_CAPTION_ID "\"%s</div>", number,
-        plain ? plain : "></svg>");
+        out,
+        "<div class=\"%s\"><svg font-family=\"Arial\" role=\"img\" aria-labelledby=\"" DOCUMENT_CAPTION_ID "\"%s</div>",
+        class, number, plain ? plain : "></svg>");
     return width;
 }
 
@@ -43,7 +43,7 @@ char *page_image(const PlotEntry *figure, const PlotEntry *narrow, guint number)
 {
     const double pixels_per_unit = 1.4;
     g_autoptr(GString) images = g_string_new("");
-    double width = append_image(images, figure->path, narrow ? "wide" : "scroll", number);
+    double width = append_image(images, figure->path, narrow ? "wide" : "only", number);
     if (narrow)
         append_image(images, narrow->path, "narrow", number);
 
