@@ -13,22 +13,28 @@ char *live_answer_text(const char *say, const char *text)
     return json_end(json);
 }
 
-static bool is_relayed(const ArrivalRow *row) { return g_str_equal(row->reason, ARRIVAL_RELAY); }
-
-/* Adds for each node the node from which it first received the publication. */
-static void add_senders(JsonBuilder *json, const LiveWorld *world, const RunResult *result)
+/* Adds for each node when it first received the publication, in ms, and from which node. */
+static void add_arrivals(JsonBuilder *json, const LiveWorld *world, const RunResult *result)
 {
+    g_autofree double *at = g_new(double, world->nodes);
     g_autofree int *by = g_new(int, world->nodes);
-    for (uint32_t i = 0; i < world->nodes; i++) by[i] = -1;
+    for (uint32_t i = 0; i < world->nodes; i++) at[i] = by[i] = -1;
     for (guint i = 0; i < result->deliveries->len; i++) {
         const DeliveryRow *row = &g_array_index(result->deliveries, DeliveryRow, i);
+        at[row->node] = (double)(row->delivered - row->published) / SIM_MS;
         by[row->node] = row->sender == NODE_NONE ? -1 : (int)row->sender;
     }
     for (guint i = 0; i < result->arrivals->len; i++) {
         const ArrivalRow *row = &g_array_index(result->arrivals, ArrivalRow, i);
-        if (is_relayed(row) && row->sender != NODE_NONE) by[row->node] = (int)row->sender;
+        if (!g_str_equal(row->reason, ARRIVAL_RELAY)) continue;
+        at[row->node] = (double)(row->delivered - row->published) / SIM_MS;
+        if (row->sender != NODE_NONE) by[row->node] = (int)row->sender;
     }
-    json_add(json, "by: [");
+    at[world->source] = 0;
+
+    json_add(json, "at: [");
+    for (uint32_t i = 0; i < world->nodes; i++) json_add(json, "%f", at[i]);
+    json_add(json, "], by: [");
     for (uint32_t i = 0; i < world->nodes; i++) json_add(json, "%d", by[i]);
     json_add(json, "]");
 }
@@ -51,6 +57,15 @@ static const char *network_value(const LiveWorld *world, const Plan *plan, const
     for (uint32_t v = 1; v < plan->variant_count; v++)
         if (!g_str_equal(first, value_of(world, "variant", plan->variants[v], path, shared))) return "by variant";
     return first;
+}
+
+/* Adds what the menus of the page show for a variant. */
+static void add_setting(JsonBuilder *json, const LiveWorld *world, const Plan *plan, guint variant)
+{
+    const Scenario *scenario = plan->scenarios[variant];
+    json_add(json, "setting: { overlay: %s, protocol: %s, latency: %s, loss: %s }", scenario->overlay.variant->name,
+             scenario->protocol.variant->name, network_value(world, plan, "latency", ""),
+             network_value(world, plan, "loss", "0 %"));
 }
 
 static void add_look(JsonBuilder *json, const LiveWorld *world, const char *variant)
@@ -119,20 +134,19 @@ char *live_answer_world(const LiveWorld *world, const Plan *plan, const GPtrArra
     json_add(json, "variants: [");
     for (guint i = 0; i < results->len; i++) {
         const RunResult *result = results->pdata[i];
-        json_add(json, "{ name: %s, overlay: %s, protocol: %s, links: [", plan->variants[i],
-                 plan->scenarios[i]->overlay.variant->name, plan->scenarios[i]->protocol.variant->name);
+        json_add(json, "{ name: %s, links: [", plan->variants[i]);
         for (guint k = 0; k < result->links->len; k++) {
             const LinkRow *link = &g_array_index(result->links, LinkRow, k);
             json_add(json, "%d, %d", link->a, link->b);
         }
         json_add(json, "]");
-        add_senders(json, world, result);
+        add_arrivals(json, world, result);
+        add_setting(json, world, plan, i);
         add_look(json, world, plan->variants[i]);
         add_about(json, world, plan, i, described);
         json_add(json, "}");
     }
-    json_add(json, "], network: { latency: %s, loss: %s }, choices:", network_value(world, plan, "latency", ""),
-             network_value(world, plan, "loss", "0 %"));
+    json_add(json, "], choices:");
     live_choices_write(json);
     json_add(json, "}");
     return json_end(json);
@@ -151,23 +165,10 @@ static void add_non_members(JsonBuilder *json, const LiveWorld *world, const Run
 char *live_answer_spread(const LiveWorld *world, const Plan *plan, guint variant, const RunResult *result,
                          const Why *why)
 {
-    g_autofree double *at = g_new(double, world->nodes);
-    for (uint32_t i = 0; i < world->nodes; i++) at[i] = -1;
-    for (guint i = 0; i < result->deliveries->len; i++) {
-        const DeliveryRow *row = &g_array_index(result->deliveries, DeliveryRow, i);
-        at[row->node] = (double)(row->delivered - row->published) / SIM_MS;
-    }
-    for (guint i = 0; i < result->arrivals->len; i++) {
-        const ArrivalRow *row = &g_array_index(result->arrivals, ArrivalRow, i);
-        if (is_relayed(row)) at[row->node] = (double)(row->delivered - row->published) / SIM_MS;
-    }
-    at[world->source] = 0;
     JsonBuilder *json = json_builder_new();
-    json_add(json, "{ say: %s, variant: %d, messages: %f, copies: %f, at: [", "spread", variant,
+    json_add(json, "{ say: %s, variant: %d, messages: %f, copies: %f", "spread", variant,
              result_metric(result, "messages"), result_metric(result, "payload_messages"));
-    for (uint32_t i = 0; i < world->nodes; i++) json_add(json, "%f", at[i]);
-    json_add(json, "]");
-    add_senders(json, world, result);
+    add_arrivals(json, world, result);
     json_add(json, "late: [");
     for (guint i = 0; i < result->arrivals->len; i++) {
         const ArrivalRow *row = &g_array_index(result->arrivals, ArrivalRow, i);
@@ -179,7 +180,7 @@ char *live_answer_spread(const LiveWorld *world, const Plan *plan, guint variant
     if (!isnan(median))
         json_add(json, "latency: { p50: %f, p99: %f }", median, result_metric(result, "latency_p99_ms"));
     if (why) why_for_page(json, why, NULL, why->nodes);
-    json_add(json, "failures: [");
+    json_add(json, "published: %d, failures: [", world->is_published);
     for (guint i = 0; i < world->failures->len; i++) {
         const LiveFailure *failure = &g_array_index(world->failures, LiveFailure, i);
         json_add(json, "[%d, %d, %f, %f]", failure->node, failure->other == NODE_NONE ? -1 : (int)failure->other,
@@ -189,13 +190,15 @@ char *live_answer_spread(const LiveWorld *world, const Plan *plan, guint variant
     return json_end(json);
 }
 
-char *live_answer_dots(const GPtrArray *results, double share)
+char *live_answer_dots(const LiveWorld *world, const Plan *plan, const GPtrArray *results, double share)
 {
     JsonBuilder *json = json_builder_new();
-    json_add(json, "{ say: %s, share: %f, reached: [", "dots", share);
+    json_add(json, "{ say: %s, share: %f, variants: [", "dots", share);
     for (guint i = 0; i < results->len; i++) {
         double reached = result_metric(results->pdata[i], "delivery_ratio");
-        json_add(json, "%f", isnan(reached) ? -1 : reached);
+        json_add(json, "{ reached: %f", isnan(reached) ? -1 : reached);
+        add_setting(json, world, plan, i);
+        json_add(json, "}");
     }
     json_add(json, "]}");
     return json_end(json);

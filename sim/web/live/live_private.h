@@ -23,6 +23,7 @@ typedef struct {
 struct LiveWorld {
     Ini *text;                 /* the scenario, without the sections and keys that the page sets itself */
     char *path, *title;
+    bool is_built_in;
     char *left_out;             /* a sentence that names what `text` lacks; "" if nothing of the user's is missing */
     uint32_t nodes;
     uint64_t *numbers;          /* with `numbers = file`: that of each node; else NULL */
@@ -36,6 +37,10 @@ struct LiveWorld {
     NodeId *order;              /* all nodes in random order; "crash 20 %" takes the nodes from the beginning */
     uint64_t shuffles;          /* how many times `order` was shuffled so far */
     uint64_t repeats;           /* counts the runs of the button "Publish 50 times"; gives each a new seed */
+    bool is_published;          /* false after a change that prepares the next publication */
+    GPtrArray *dots;            /* the messages that make up the chart (char *) */
+    char *replay;               /* the last message on the state of the replay, or NULL */
+    gint64 replay_time;         /* when it arrived: monotonic time, us */
 };
 
 /* ---- what viewers can choose (live_choice.c) ---- */
@@ -67,7 +72,7 @@ char *live_answer_text(const char *say, const char *text);
 char *live_answer_world(const LiveWorld *world, const Plan *plan, const GPtrArray *results);
 char *live_answer_spread(const LiveWorld *world, const Plan *plan, guint variant, const RunResult *result,
                          const Why *why);
-char *live_answer_dots(const GPtrArray *results, double share);
+char *live_answer_dots(const LiveWorld *world, const Plan *plan, const GPtrArray *results, double share);
 
 /* ---- writing the state of the page as a scenario file (live_text.c) ---- */
 

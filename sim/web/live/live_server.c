@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Serves one page and one WebSocket, whose paths begin with a random token.  The first viewer controls the simulation,
- * the others watch.  When the first one leaves, the next one takes over. */
+ * the others watch.  When the first one leaves, the next one takes over until the first one returns. */
 #include "web/live/live_server.h"
 
 #include "core/error.h"
@@ -35,6 +35,7 @@ typedef struct {
     GSocketService *service;    /* accepts connections, and gives them to `server` */
     GMainLoop *loop;
     GPtrArray *viewers;         /* array of SoupWebsocketConnection *; the first one controls the simulation */
+    GHashTable *ranks;          /* from the secret that a window sends to the order of its first arrival, from 1 */
     char *path;                 /* path of the page: "/TOKEN/", with a random token */
     const char *host;           /* the name or address of this machine in the address of the page */
 } Live;
@@ -142,6 +143,22 @@ static void closed(SoupWebsocketConnection *viewer, gpointer data)
     if (g_ptr_array_remove(live->viewers, viewer)) tell_roles(live);
 }
 
+/* A window keeps its secret when it is reloaded, and so its place among the viewers. */
+static void add_viewer(const Live *live, SoupServerMessage *message, SoupWebsocketConnection *viewer)
+{
+    const char *query = g_uri_get_query(soup_server_message_get_uri(message));
+    g_autofree char *secret = query ? g_strndup(query, 2 * TOKEN_BYTES) : g_uuid_string_random();
+    if (!g_hash_table_contains(live->ranks, secret))
+        g_hash_table_insert(live->ranks, g_strdup(secret), GUINT_TO_POINTER(g_hash_table_size(live->ranks) + 1));
+    gpointer rank = g_hash_table_lookup(live->ranks, secret);
+    g_object_set_data(G_OBJECT(viewer), "rank", rank);
+
+    guint place = live->viewers->len;
+    while (place && GPOINTER_TO_UINT(g_object_get_data(live->viewers->pdata[place - 1], "rank")) > GPOINTER_TO_UINT(rank))
+        place--;
+    g_ptr_array_insert(live->viewers, (gint)place, g_object_ref(viewer));
+}
+
 static void joined(SoupServer *server, SoupServerMessage *message, const char *path, SoupWebsocketConnection *viewer,
                    gpointer data)
 {
@@ -156,7 +173,7 @@ static void joined(SoupServer *server, SoupServerMessage *message, const char *p
     if (g_object_class_find_property(G_OBJECT_GET_CLASS(viewer), "max-total-message-size"))
         g_object_set(viewer, "max-total-message-size", (guint64)LIVE_GATE_BYTES, NULL);
     soup_websocket_connection_set_keepalive_interval(viewer, 30);
-    g_ptr_array_add(live->viewers, g_object_ref(viewer));
+    add_viewer(live, message, viewer);
     g_signal_connect(viewer, "message", G_CALLBACK(received), live);
     g_object_set_data(G_OBJECT(viewer), "gate", gate_of(message));
     g_signal_connect(viewer, "pong", G_CALLBACK(answered_ping), gate_of(message));
@@ -212,6 +229,7 @@ static void live_clear(Live *live)
     g_socket_listener_close(G_SOCKET_LISTENER(live->service));
     soup_server_disconnect(live->server);
     g_ptr_array_unref(live->viewers);
+    g_hash_table_unref(live->ranks);
     g_object_unref(live->service);
     g_object_unref(live->server);
     g_main_loop_unref(live->loop);
@@ -223,6 +241,7 @@ bool live_server_run(LiveWorld *world, const char *address, guint port, void (*r
     if (!path) return error_set(error, SIM_ERROR_MACHINE, "live: no random bytes for the token: %s", g_strerror(errno));
     Live live = { .world = world, .server = soup_server_new("server-header", "banyan", NULL), .path = path,
                   .service = g_socket_service_new(), .loop = g_main_loop_new(NULL, FALSE),
+                  .ranks = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL),
                   .viewers = g_ptr_array_new_with_free_func(g_object_unref) };
     g_autofree char *socket = g_strconcat(live.path, "live", NULL);
     soup_server_add_handler(live.server, NULL, serve_page, &live, NULL);

@@ -148,6 +148,7 @@ static void set_share(LiveWorld *world, double share, double at)
  * before the publication. */
 static void begin_again(LiveWorld *world)
 {
+    world->is_published = false;
     for (guint i = world->failures->len; i-- > 0;) {
         LiveFailure *failure = &g_array_index(world->failures, LiveFailure, i);
         if (isinf(failure->until)) failure->from = LIVE_BEFORE;
@@ -166,7 +167,7 @@ static char *describe(LiveWorld *world)
 }
 
 /* A message from a viewer, and where to put the answers. */
-typedef struct { LiveWorld *world; JsonObject *said; GPtrArray *answers; GError **error; } Request;
+typedef struct { LiveWorld *world; JsonObject *said; GPtrArray *answers; GError **error; const char *line; } Request;
 
 static double number(const Request *request, const char *name, double low, double high, double fallback)
 {
@@ -198,12 +199,13 @@ static bool spread(const Request *request)
     return true;
 }
 
-/* Sends everything that the page shows: the sequence charts, or the overlays and the last publication. */
+/* Sends everything that the page shows: the sequence charts, or the overlays, the chart and the last publication. */
 static bool send_all(const Request *request)
 {
     LiveWorld *world = request->world;
     char *answer = world->has_models ? live_talk_look(world, request->error) : describe(world);
     if (answer) g_ptr_array_add(request->answers, answer);
+    for (guint i = 0; i < world->dots->len; i++) g_ptr_array_add(request->answers, g_strdup(world->dots->pdata[i]));
     return answer && (world->has_models || spread(request));
 }
 
@@ -257,6 +259,7 @@ static bool do_repair(const Request *request)
 
 static bool do_others(const Request *request)
 {
+    begin_again(request->world);
     double share = (double)nodes_down(request->world) / request->world->nodes;
     set_share(request->world, 0, 0);
     Random random = random_stream(++request->world->shuffles, "live/order", 0);
@@ -268,9 +271,18 @@ static bool do_others(const Request *request)
 static bool do_publish(const Request *request)
 {
     begin_again(request->world);
+    request->world->is_published = true;
     request->world->seed++;
     g_ptr_array_add(request->answers, g_strdup("{\"say\":\"play\"}"));
     return spread(request);
+}
+
+/* The page sends the dots of a publication after its replay, because viewers can change it until then. */
+static bool do_dots(const Request *request)
+{
+    g_ptr_array_add(request->world->dots, g_strdup(request->line));
+    g_ptr_array_add(request->answers, g_strdup(request->line));
+    return true;
 }
 
 /* Publishes several times, each time with different crashed nodes.  Each run adds one dot per variant to the figure. */
@@ -284,9 +296,38 @@ static bool do_repeat(const Request *request)
         g_autoptr(Plan) plan = plan_of(world, share, ++world->repeats, request->error);
         g_autoptr(GPtrArray) results = plan ? run_all(plan, false, request->error) : NULL;
         if (!results) return false;
-        g_ptr_array_add(request->answers, live_answer_dots(results, share));
+        g_autofree char *dots = live_answer_dots(world, plan, results, share);
+        do_dots(&(Request){ .world = world, .answers = request->answers, .line = dots });
     }
     return true;
+}
+
+/* A late viewer computes the moment of the replay from the age of the message, us. */
+static char *replay_answer(const LiveWorld *world)
+{
+    return g_strdup_printf("{\"say\":\"replay\",\"age\":%" G_GINT64_FORMAT ",\"state\":%s}",
+                           g_get_monotonic_time() - world->replay_time, world->replay);
+}
+
+static bool do_replay(const Request *request)
+{
+    g_free(request->world->replay);
+    request->world->replay = g_strdup(request->line);
+    request->world->replay_time = g_get_monotonic_time();
+    g_ptr_array_add(request->answers, replay_answer(request->world));
+    return true;
+}
+
+static bool do_reset(const Request *request)
+{
+    LiveWorld old = *request->world;
+    LiveWorld *other = live_world_open(old.is_built_in ? NULL : old.path, request->error);
+    if (!other) return false;
+
+    *request->world = *other;
+    *other = old;
+    live_world_free(other);
+    return send_all(request);
 }
 
 static bool do_save(const Request *request)
@@ -314,7 +355,7 @@ static bool do_set(const Request *request)
     g_autoptr(Plan) plan = first ? plan_of(&changed, NAN, world->seed, request->error) : NULL;
 
     ini_free(plan ? world->text : changed.text);
-    if (plan) *world = changed;
+    if (plan) *world = changed, begin_again(world);
     return plan && send_all(request);
 }
 
@@ -325,6 +366,7 @@ static bool handle_talk(const Request *request, const char *action)
     LiveWorld *world = request->world;
     double at = number(request, "at", 0, LONGEST_TIME, 0);
     if (g_strcmp0(action, "save") == 0) return do_save(request);
+    if (g_strcmp0(action, "reset") == 0) return do_reset(request);
     if (g_strcmp0(action, "repair") == 0) live_talk_clear(world);
     if (g_strcmp0(action, "break") == 0 &&
         !live_talk_fail(world, text(request, "kind"), text(request, "target"), at, request->error)) return false;
@@ -335,6 +377,7 @@ void live_world_look(LiveWorld *world, GPtrArray *answers)
 {
     g_autoptr(GError) error = NULL;
     send_all(&(Request){ .world = world, .answers = answers, .error = &error });
+    if (world->replay) g_ptr_array_add(answers, replay_answer(world));
     if (error) g_ptr_array_add(answers, live_answer_text("problem", error->message));
 }
 
@@ -343,14 +386,15 @@ static bool handle(const Request *request)
     static const struct { const char *name; bool (*handle)(const Request *request); } actions[] = {
         { "fail", do_fail },       { "revive", do_revive }, { "share", do_share }, { "others", do_others },
         { "publish", do_publish }, { "repeat", do_repeat }, { "save", do_save },   { "set", do_set },
-        { "repair", do_repair },
+        { "repair", do_repair },   { "replay", do_replay }, { "reset", do_reset }, { "dots", do_dots },
     };
     const char *action = request->said ? text(request, "do") : NULL;
     if (request->said && request->world->has_models) return handle_talk(request, action);
     for (size_t i = 0; i < G_N_ELEMENTS(actions); i++)
         if (g_strcmp0(actions[i].name, action) == 0) return actions[i].handle(request);
     return error_set(request->error, SIM_ERROR_SYNTAX,
-                     "unknown message; \"do\" is one of fail, revive, repair, share, others, publish, repeat, save, set");
+                     "unknown message; \"do\" is one of fail, revive, repair, share, others, publish, repeat, save, set, "
+                     "replay, reset, dots");
 }
 
 /* The parser of JSON is recursive.  A request of the page has only a few brackets. */
@@ -368,7 +412,7 @@ void live_world_handle(LiveWorld *world, const char *line, GPtrArray *answers)
     g_autoptr(GError) error = NULL;
     g_autoptr(JsonNode) root = parse(line, &error);
     JsonObject *said = root && JSON_NODE_HOLDS_OBJECT(root) ? json_node_get_object(root) : NULL;
-    if (!error) handle(&(Request){ world, said, answers, &error });
+    if (!error) handle(&(Request){ world, said, answers, &error, line });
     if (error) g_ptr_array_add(answers, live_answer_text("problem", error->message));
 }
 
@@ -453,9 +497,11 @@ LiveWorld *live_world_open(const char *path, GError **error)
                           .path = g_strdup(has_models ? plan->path : path ? path : "live.ini"),
                           .title = g_strdup(plan->title),
                           .nodes = plan->scenarios[0]->nodes,
+                          .is_built_in = !path,
                           .has_models = has_models,
                           .seed = plan->seed,
                           .start = 2 * SIM_S,
+                          .dots = g_ptr_array_new_with_free_func(g_free),
                           .failures = g_array_new(FALSE, FALSE, sizeof(LiveFailure)) };
     if (names_numbers(scenario_names(plan->scenarios[0]))) world->numbers = g_new(uint64_t, world->nodes);
     for (NodeId v = 0; world->numbers && v < world->nodes; v++)
@@ -475,6 +521,8 @@ void live_world_free(LiveWorld *world)
     if (!world) return;
     ini_free(world->text);
     g_array_unref(world->failures);
+    g_ptr_array_unref(world->dots);
+    g_free(world->replay);
     g_free(world->order);
     g_free(world->numbers);
     g_free(world->title);

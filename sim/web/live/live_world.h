@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* The world that all viewers of the live page see: a scenario, its failures, and the last publication.
+/* The world that all viewers of the live page see: a scenario, its failures, the last publication and the chart.
  *
  * All messages to the viewers are JSON text.  The simulator runs a whole publication in some milliseconds; the
  * page then shows it in slow motion.  If a viewer changes something meanwhile, the simulator runs the
@@ -20,7 +20,7 @@ void live_world_free(LiveWorld *world);
 const char *live_world_left_out(const LiveWorld *world);
 
 /* Appends the first messages for a new viewer to `answers`: the overlays, the settings that a viewer
- * can change, and the last publication. */
+ * can change, the chart, and the last publication with the moment of its replay. */
 void live_world_look(LiveWorld *world, GPtrArray *answers);
 
 /* Handles one message of a viewer and appends the answers for all viewers to `answers` (an array of char *).  Never

@@ -47,7 +47,7 @@ function apart(texts, gap, bottom) {
 }
 
 /* Draws curves with bands, their names at the ends, and a marker at the chosen setting.
- * spec.axis: { texts, values, log } of the settings.  Calls spec.pick(index of a setting) when the user points at this
+ * spec.axis: { texts, values, log } of the settings.  Calls spec.pick(index of a setting) when the user clicks on this
  * setting, and spec.placed(xs) with the x positions of all settings. */
 function sweepChart(box, spec) {
     const { axis, lines } = spec, last = axis.values.length - 1, size = 15;
@@ -168,7 +168,6 @@ function sweepChart(box, spec) {
         const at = event.clientX - box.getBoundingClientRect().left;
         return xs.reduce((best, x, i) => Math.abs(x - at) < Math.abs(xs[best] - at) ? i : best, 0);
     }
-    box.addEventListener("pointermove", (event) => { if (event.pointerType === "mouse") spec.pick(nearest(event)); });
     box.addEventListener("click", (event) => spec.pick(nearest(event)));
     fitted(box, draw);
     return {

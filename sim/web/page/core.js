@@ -21,12 +21,12 @@ function widest(svg, texts, style) {
     return most;
 }
 
-/* Shortens the text of an element until it is at most `room` px wide. */
+/* Shortens the text of an element until it is at most `room` px wide.  Its tooltip has the whole text. */
 function shorten(text, room) {
-    const whole = text.textContent;
-    for (let n = whole.length - 1; n > 1 && text.getComputedTextLength() > room; n--) text.textContent = `${whole.slice(0,
-        n).trimEnd()}…`;
-    if (text.textContent !== whole) el(text, "title", {}, whole);
+    const whole = text.textContent, isSvg = text.namespaceURI === SVG, width = () => isSvg ? text.getComputedTextLength() : text.offsetWidth;
+    for (let n = whole.length - 1; n > 1 && width() > room; n--) text.textContent = `${whole.slice(0, n).trimEnd()}…`;
+    if (text.textContent === whole) return;
+    if (isSvg) el(text, "title", {}, whole); else text.title = whole;
 }
 
 /* Like shorten(), but first reduces the font from `size` px, as far as it stays legible. */
@@ -112,11 +112,15 @@ const tip = {
         box.style.top = `${Math.max(8, Math.min(top, innerHeight - h - 8))}px`;
         box.style.visibility = "visible";
     },
+    isShown: () => $("#tip")?.style.visibility === "visible",
     hide() {
         const box = $("#tip");
         if (box) box.style.visibility = "hidden";
     },
 };
+
+/* The tooltip has a fixed place in the window, and a finger never leaves what it has touched. */
+for (const type of ["scroll", "pointerdown"]) addEventListener(type, tip.hide, { capture: true, passive: true });
 
 /* Calls `draw` now, and again whenever the size of the box changes. */
 function fitted(box, draw) {

@@ -1,27 +1,43 @@
 /* The live page.  The program simulates a whole publication at once and sends it; the page plays it slowly. */
 "use strict";
-const MOST = .6, LINK_REACH = 7, EARLIER_CURVES = 2, LABEL_WIDTH = 42;
-const socket = new WebSocket(`ws://${location.host}${location.pathname}live`), send = (message) => socket.send(JSON.stringify(message));
-const live = { world: null, panels: [], failures: [], published: false, running: false, drives: false };
+const MOST = .6, LINK_REACH = 7, EARLIER_CURVES = 2, LABEL_WIDTH = 46, FIRST_MS = .001;
+const socket = new WebSocket(`ws://${location.host}${location.pathname}live?${windowSecret()}`), send = (message) => socket.send(JSON.stringify(message));
+const live = { world: null, panels: [], failures: [], published: false, starts: false, recorded: false, drives: false };
 const slider = el($("#axis"), "input", { type: "range", min: 0, max: MOST, step: .01, value: 0, "aria-label": "share of the nodes crashed" });
 const labels = [0, .1, .2, .3, .4, .5, .6].map((v) => [v, el($("#axis"), "span", {}, `${Math.round(v * 100)}\u00a0%`)]);
-const timeline = new Timeline($("#time"), $("#play"), { seconds: 8, go: moment });
-const now = () => timeline.playing ? timeline.time : 0;
+const timeline = new Timeline($("#time"), $("#play"), { seconds: 8, go: moment, steered });
+
+/* During a replay, also a paused one, a change applies at the time shown.  Time 0 means "before the next publication". */
+const isSpreading = () => live.published && timeline.time < timeline.end;
+const now = () => isSpreading() ? Math.max(timeline.time, FIRST_MS) : 0;
+
+/* The server recognizes a reloaded window by its secret.  It is stored only during the reload, because a duplicated
+ * window would inherit it. */
+function windowSecret() {
+    const fresh = crypto.getRandomValues(new Uint32Array(3)).join("-");
+    try {
+        const secret = sessionStorage.getItem("secret") ?? fresh;
+        sessionStorage.removeItem("secret");
+        addEventListener("pagehide", () => sessionStorage.setItem("secret", secret));
+        return secret;
+    } catch { return fresh; }       /* the browser forbids storage */
+}
 
 /* ---- messages from the server ---- */
 
 const said = {
     world(message) {
+        hover(-1), timeline.pause(), showPart("stage");
         live.world = message, live.published = false;
         $("#title").textContent = `Live: ${message.title}`, $("#without").textContent = message.without;
         $("#pair").replaceChildren();
         document.body.classList.toggle("many", message.variants.length > 2);
         live.panels = message.variants.map(makePanel);
-        fillNetwork();
+        fillNetwork(), enableControls();
     },
     spread(message) {
         const panel = live.panels[message.variant], none = message.at.map((_, n) => n === live.world.source ? 0 : -1);
-        live.failures = message.failures;
+        live.failures = message.failures, live.published = !!message.published;
         panel.messages = message.messages, panel.copies = message.copies;
         panel.latency = message.latency;
         panel.spread = { at: live.published ? message.at : none, by: live.published ? message.by : none.map(() => -1),
@@ -31,9 +47,21 @@ const said = {
         if (!live.published) panel.overlay.over = Infinity;
         if (message.variant === live.panels.length - 1) refresh();
     },
-    play() { live.published = true, live.running = true; },
-    dots(message) { message.reached.forEach((reached, i) => reached >= 0 && live.panels[i].dots.push([message.share, reached])), draw(); },
+    play() { timeline.pause(), live.starts = true, live.recorded = false; },
+    replay({ state: { part, speed, playing, recorded }, age }) {
+        if (live.drives) return;
+        setSpeed(speed), live.recorded = recorded;
+        if (!live.published) return;
+        timeline.pause();
+        timeline.go(timeline.after(part * timeline.end, playing ? age / 1e6 : 0));
+        if (playing && isSpreading()) timeline.play();
+    },
+    dots({ share, variants }) {
+        variants.forEach(({ reached, setting }, i) => reached >= 0 && dotsOf(live.panels[i], setting).push([share, reached]));
+        cancelAnimationFrame(live.drawing), live.drawing = requestAnimationFrame(draw);      /* many may follow */
+    },
     scenario(message) {
+        if (!live.drives) return;
         $("#ini").textContent = message.text;
         $("#file").href = URL.createObjectURL(new Blob([message.text], { type: "text/plain" }));
         $("#dialog").showModal();
@@ -41,13 +69,13 @@ const said = {
     role(message) {
         live.drives = message.drives;
         document.body.classList.toggle("watching", !message.drives);
-        slider.disabled = !message.drives;
+        enableControls(), restore();
+        if (live.published && !isSpreading()) steered();        /* it may have ended while no viewer had control */
         const others = message.viewers - 1;
-        if (message.drives) restore();
         $("#role").textContent = (message.drives ? "You decide what happens" : "You watch; another viewer decides") + (others ? `; ${others} other viewer${others > 1 ? "s" : ""}.` : ".");
     },
     talk(message) {
-        $("#stage").hidden = $("#buttons").hidden = true, $("#talk").hidden = false;
+        tip.hide(), showPart("talk");
         $("#title").textContent = `Live: ${message.title}`, $("#without").textContent = message.without;
         $("#answer").textContent = "Let a process, a host or a link fail: what do the others notice, and when?";
         live.talk = message, fillTargets();
@@ -62,9 +90,15 @@ const said = {
         complain(message.text);
         for (const list of document.querySelectorAll("select[data-chosen]")) list.value = list.dataset.chosen;
         if (live.asked) live.asked.before === null ? chosen.delete(live.asked.name) : chosen.set(live.asked.name, live.asked.before);
-        live.asked = null, live.running = false;
+        live.asked = null, live.starts = false;
     },
 };
+function showPart(id) { $("#stage").hidden = $("#buttons").hidden = id !== "stage", $("#talk").hidden = id !== "talk"; }
+/* Those who watch see the settings and the replay, but cannot change them. */
+function enableControls() {
+    for (const control of document.querySelectorAll("#stage select, #network select, #axis input")) control.disabled = !live.drives;
+    for (const control of document.querySelectorAll("#play, #time input")) control.disabled = !live.drives || !live.published;
+}
 function complain(text) { $("#problem").textContent = text, $("#problem").hidden = !text; }
 socket.addEventListener("message", (event) => {
     const message = JSON.parse(event.data);
@@ -75,7 +109,9 @@ socket.addEventListener("close", () => complain("The program has ended. Start it
 
 /* ---- the URL stores the state, as in #down=3,17&cut=0-2&mesh.protocol=gossip&loss=5 % ---- */
 
-const given = new URLSearchParams(location.hash.slice(1)), chosen = new URLSearchParams();
+const given = new URLSearchParams(location.hash.slice(1)), chosen = new URLSearchParams(given);
+chosen.delete("down"), chosen.delete("cut");
+
 function keep() {
     const down = openFailures().filter((f) => f[1] < 0).map((f) => f[0]), cut = openFailures().filter((f) => f[1] >= 0).map((f) => `${f[0]}-${f[1]}`);
     const kept = new URLSearchParams(chosen);
@@ -87,24 +123,34 @@ function choose(message) {
     const name = message.variant ? `${message.variant}.${message.section}` : message.key;
     live.asked = { name, before: chosen.get(name) };
     chosen.set(name, message.value);
-    if (timeline.playing) timeline.pause(), live.running = false;       /* the replay belongs to the earlier settings */
-    change({ do: "set", ...message });
+    moveOn({ do: "set", ...message });
 }
-/* Restores the state from the URL. This happens only once, and only for the viewer that controls the simulation. */
+/* Restores the state from the URL, only once, and only if the viewer has control on arrival.  It sends only what the
+ * world lacks, so a reload keeps the publication. */
 function restore() {
-    for (const [name, value] of [...given]) {
-        const dot = name.lastIndexOf(".");
-        given.delete(name);
-        if (name === "down") send({ do: "fail", nodes: value.split(",").map(Number), at: 0 });
-        else if (name === "cut") for (const pair of value.split(",")) send({ do: "fail", link: pair.split("-").map(Number), at: 0 });
-        else if (dot > 0) choose({ variant: name.slice(0, dot), section: name.slice(dot + 1), key: "kind", value });
-        else choose({ section: "network", key: name, value });
+    const wishes = live.drives && live.world ? [...given] : [];
+    for (const name of [...given.keys()]) given.delete(name);
+
+    for (const [name, value] of wishes) {
+        const dot = name.lastIndexOf("."), variant = name.slice(0, dot), section = name.slice(dot + 1);
+        const { setting } = live.world.variants.find((v) => dot > 0 && v.name === variant) ?? live.world.variants[0];
+        if (name === "down") {
+            const nodes = value.split(",").map(Number).filter((node) => !isDown(node));
+            if (nodes.length) send({ do: "fail", nodes, at: 0 });
+        } else if (name === "cut") {
+            const links = value.split(",").map((pair) => pair.split("-").map(Number));
+            for (const link of links) if (!isDown(...link)) send({ do: "fail", link, at: 0 });
+        } else if (setting[section] !== value) {
+            chosen.delete(name);
+            choose(dot > 0 ? { variant, section, key: "kind", value } : { section: "network", key: name, value });
+        }
     }
 }
 
 /* ---- overlays ---- */
 
 const openFailures = () => live.failures.filter((f) => f[3] < 0);
+const isDown = (node, other = -1) => openFailures().some((f) => f[0] === node && f[1] === other);
 
 function select(box, name, values, chosen, change) {
     const label = el(box, "label", {}, name), list = el(label, "select");
@@ -120,54 +166,48 @@ function makePanel(variant, i) {
     el(box, "p", { class: "soft about" }, variant.about);
     const kinds = el(box, "div", { class: "kinds" });
     for (const section of ["overlay", "protocol"])
-        select(kinds, "", choices[section], variant[section], (value) => choose({ variant: variant.name, section, key: "kind", value }));
+        select(kinds, "", choices[section], variant.setting[section], (value) => choose({ variant: variant.name, section, key: "kind", value }));
     const counts = el(box, "ul", { class: "counts" }), results = el(box, "div", { class: "results" });
     const delay = el(results, "p", { class: "latency" }), cost = el(results, "p", { class: "cost" });
     const canvas = el(box, "div", { class: "canvas" });
     const overlay = new Overlay(canvas, { nodes, source, links: variant.links, names: live.world.numbers }, variant.by, `v${i % 12}`);
-    overlay.canvas.addEventListener("pointermove", (event) => hover(overlay.pick(event), overlay));
-    overlay.canvas.addEventListener("pointerleave", () => hover(-1));
+    overlay.listen(hover, { ArrowLeft: -1, ArrowUp: -1, ArrowRight: 1, ArrowDown: 1 });
     overlay.canvas.addEventListener("click", (event) => strike(overlay, event));
-    overlay.canvas.addEventListener("keydown", (event) => {
-        const step = { ArrowLeft: -1, ArrowUp: -1, ArrowRight: 1, ArrowDown: 1 }[event.key];
-        if (step) event.preventDefault(), hover((Math.max(0, overlay.hover) + step + nodes) % nodes, overlay);
-        if (event.key === "Enter" && overlay.hover >= 0) toggle(overlay.hover);
-    });
-    const { latency, loss } = live.world.network;
-    const setting = { overlay: variant.overlay, protocol: variant.protocol, latency, loss: `loss ${loss}` };
-    return { name: variant.label, overlay, counts, delay, cost, messages: 0, copies: 0, setting, ...curvesAfter(live.panels[i], setting) };
+    overlay.canvas.addEventListener("keydown", (event) => { if (event.key === "Enter" && overlay.hover >= 0) toggle(overlay.hover); });
+    return { name: variant.label, overlay, counts, delay, cost, messages: 0, copies: 0, setting: variant.setting, dots: [], earlier: [] };
 }
 
-/* Dots of different settings must not form one curve: the old ones become an earlier curve. */
-function curvesAfter(old, setting) {
-    if (!old) return { dots: [], earlier: [] };
-    const all = [...old.earlier, { setting: old.setting, dots: old.dots }].filter((curve) => curve.dots.length);
-    const same = all.find((curve) => !differences(curve.setting, setting).length);
-    return { dots: same ? same.dots : [], earlier: all.filter((curve) => curve !== same).slice(-EARLIER_CURVES) };
+/* Dots of different settings must not form one curve.  Returns those of this setting; its curve becomes the latest. */
+function dotsOf(panel, setting) {
+    if (!differences(setting, panel.setting).length) return panel.dots;
+    const curve = panel.earlier.find((old) => !differences(old.setting, setting).length) ?? { setting, dots: [] };
+    panel.earlier = [...panel.earlier.filter((old) => old !== curve), curve];
+    return curve.dots;
 }
 
-const differences = (setting, other) => Object.keys(setting).filter((key) => setting[key] !== other[key]).map((key) => setting[key]);
+const differences = (setting, other) => Object.keys(setting).filter((key) => setting[key] !== other[key])
+    .map((key) => key === "loss" ? `loss ${setting.loss}` : setting[key]);
 
 function fillNetwork() {
-    const { choices, network } = live.world;
+    const { choices, variants: [{ setting }] } = live.world;
     $("#network").replaceChildren();
     for (const key of ["latency", "loss"])
-        select($("#network"), key, choices[key], network[key], (value) => choose({ section: "network", key, value }));
+        select($("#network"), key, choices[key], setting[key], (value) => choose({ section: "network", key, value }));
 }
 
 function hover(node, from) {
     for (const { overlay } of live.panels) if (overlay.hover !== node) overlay.hover = node, overlay.draw();
+    live.pointed = node < 0 ? null : from;
     if (node < 0) return tip.hide();
-    const at = from.at[node], down = from.down.has(node);
-    from.tell(node, [node === live.world.source ? "the source; it stays up" : down ? "down: click to repair it"
-        : live.published && at >= 0 && at <= from.time ? `reached after ${duration(at)}, ${from.path(node).length - 1} hops` : "up: click to crash it",
+    const at = from.at[node], down = from.down.has(node), offer = (verb) => live.drives ? `: click to ${verb} it` : "";
+    from.tell(node, [node === live.world.source ? "the source; it stays up" : down ? `down${offer("repair")}`
+        : live.published && at >= 0 && at <= from.time ? `reached after ${duration(at)}, ${from.path(node).length - 1} hops` : `up${offer("crash")}`,
     ...from.aside.has(node) ? [from.asideWords] : [],
     ...live.published && !down && from.time >= from.over ? from.story(node) : []]);
 }
 function toggle(node) {
     if (!live.drives || node === live.world.source) return;
-    const down = openFailures().some((f) => f[0] === node && f[1] < 0);
-    change({ do: down ? "revive" : "fail", nodes: [node], at: now() });
+    send({ do: isDown(node) ? "revive" : "fail", nodes: [node], at: now() });
 }
 /* Crashes or repairs the node under the pointer, or else the nearest link. */
 function strike(overlay, event) {
@@ -181,16 +221,18 @@ function strike(overlay, event) {
         if (away < least) least = away, best = [Math.min(a, b), Math.max(a, b)];
     }
     if (!best || !live.drives) return;
-    const cut = openFailures().some((f) => f[0] === best[0] && f[1] === best[1]);
-    change({ do: cut ? "revive" : "fail", link: best, at: now() });
-}
-/* Sends a change to the server.  During a replay, it applies at the time shown; otherwise to the next publication. */
-function change(message) {
-    if (!timeline.playing) live.published = false;
-    send(message);
+    send({ do: isDown(...best) ? "revive" : "fail", link: best, at: now() });
 }
 
 /* ---- the publication over time ---- */
+
+/* Tells the other viewers where the replay is. */
+function steered() {
+    if (!live.drives) return;
+    if (!isSpreading()) record();
+    send({ do: "replay", part: timeline.time / timeline.end, speed: timeline.speed, playing: !!timeline.playing, recorded: live.recorded });
+}
+function setSpeed(speed) { timeline.speed = speed, $("#speed").value = speed; }
 
 function refresh() {
     const down = openFailures().filter((f) => f[1] < 0).length;
@@ -199,20 +241,23 @@ function refresh() {
         times: overlay.receivers.map((n) => overlay.at[n]) })), end);
     if (document.activeElement !== slider) slider.value = down / live.world.nodes;
     for (const [v, label] of labels) label.classList.toggle("on", Math.abs(v - slider.value) < .005);
-    if (live.running && !timeline.playing) timeline.go(0), timeline.play();
-    else if (!timeline.playing) timeline.go(live.published ? end : 0);
-    draw(), keep();
+    if (live.starts || !live.published) timeline.pause(), timeline.time = 0;
+    timeline.go(timeline.time);
+    if (live.starts) live.starts = false, timeline.play();
+    if (live.published) steered();
+    if (live.pointed && tip.isShown()) hover(live.pointed.hover, live.pointed);
+    enableControls(), draw(), keep();
 }
 function moment(time, end) {
-    for (const { overlay, counts } of live.panels) overlay.time = end && live.published ? Infinity : time, overlay.draw(), overlay.tally(counts);
+    for (const { overlay, counts, name } of live.panels)
+        overlay.time = end && live.published ? Infinity : time, overlay.draw(), overlay.tally(counts, name);
     $("#clock").textContent = !live.published ? "ready" : end ? "at the end" : `after ${duration(time)}`;
-    if (end && live.running) live.running = false, record();
     for (const panel of live.panels) {
         panel.delay.textContent = live.published && end ? latencyOf(panel) : "";
         panel.cost.textContent = live.published && end ? costOf(panel) : "";
     }
-    if (!live.running) say();
-    else $("#answer").textContent = "The publication spreads. Click a node to crash it on the way.";
+    if (!isSpreading()) say();
+    else $("#answer").textContent = `The publication spreads.${live.drives ? " Click a node to crash it on the way." : ""}`;
 }
 /* Counts as the legends do: the nodes that are up at the end.  `late` of the `down` nodes crashed on the way. */
 function outcome({ overlay }) {
@@ -230,14 +275,21 @@ function costOf({ overlay, messages, copies }) {
     return `${counted(copies, "copy", "copies")}${each}${messages > copies ? `, ${group(messages - copies)} control` : ""}`;
 }
 
-/* The chart is about crashes, so a publication with cut links adds no dot. */
+/* The server keeps the dots, and sends them to all viewers.  The chart is about crashes, so a publication with cut links
+ * adds none. */
 function record() {
-    for (const panel of live.panels) {
-        const { down, others, reached } = outcome(panel);
-        if (others && !panel.spread.cuts.length) panel.dots.push([down / live.world.nodes, reached / others]);
-    }
-    draw();
+    if (!live.published || live.recorded || live.starts) return;
+    live.recorded = true;
+    if (openFailures().some((f) => f[1] >= 0)) return;
+    const variants = live.panels.map((panel) => {
+        const { others, reached } = outcome(panel);
+        return { reached: others ? reached / others : -1, setting: panel.setting };
+    });
+    send({ do: "dots", say: "dots", share: outcome(live.panels[0]).down / live.world.nodes, variants });
 }
+/* Sends a message that ends the replay.  Its publication still gets its dots. */
+function moveOn(message) { record(), send(message); }
+
 function say() {
     const box = $("#answer");
     if (!live.panels.length) return;
@@ -266,7 +318,7 @@ function draw() {
     if (!w || !live.panels.length) return;
     box.replaceChildren();
     const svg = el(box, "svg", { width: w, height: h, role: "img", "aria-label": "delivery ratio versus nodes crashed" });
-    const earlier = live.panels.flatMap((p, i) => p.earlier.map(({ setting, dots }) =>
+    const earlier = live.panels.flatMap((p, i) => p.earlier.slice(-EARLIER_CURVES).map(({ setting, dots }) =>
         ({ i, dots, name: `${p.name}, ${differences(setting, p.setting).join(", ")}`, old: true })));
     const curves = [...earlier, ...live.panels.map(({ name, dots }, i) => ({ i, name, dots }))];
     const style = (curve) => curve.old ? "font-size:12px" : "font-size:15px;font-weight:640;fill:var(--t)";
@@ -320,12 +372,20 @@ $("#keep").addEventListener("click", () => send({ do: "save" }));
 let waiting = 0;
 slider.addEventListener("input", () => {
     clearTimeout(waiting);
-    waiting = setTimeout(() => change({ do: "share", share: +slider.value, at: now() }), 60);
+    waiting = setTimeout(() => send({ do: "share", share: +slider.value, at: now() }), 60);
 });
-$("#publish").addEventListener("click", () => send({ do: "publish" }));
+$("#publish").addEventListener("click", () => moveOn({ do: "publish" }));
 $("#many").addEventListener("click", () => send({ do: "repeat", times: 50, share: MOST }));
-$("#others").addEventListener("click", () => change({ do: "others" }));
-$("#revive").addEventListener("click", () => change({ do: "repair", at: now() }));
+$("#others").addEventListener("click", () => moveOn({ do: "others" }));
+$("#revive").addEventListener("click", () => send({ do: "repair", at: now() }));
 $("#save").addEventListener("click", () => send({ do: "save" }));
-document.addEventListener("keydown", (event) => { if (event.key === " " && event.target === document.body) event.preventDefault(), send({ do: "publish" }); });
+$("#speed").addEventListener("change", () => { setSpeed(+$("#speed").value), steered(); });
+for (const button of document.querySelectorAll(".reset")) button.addEventListener("click", () => {
+    for (const name of [...chosen.keys()]) chosen.delete(name);
+    live.recorded = true, send({ do: "reset" });
+});
+document.addEventListener("keydown", (event) => {
+    if (event.key === "Escape") hover(-1);
+    if (event.key === " " && event.target === document.body && live.drives) event.preventDefault(), moveOn({ do: "publish" });
+});
 fitted($("#chart"), draw);

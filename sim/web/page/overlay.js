@@ -134,7 +134,7 @@ class Overlay {
         const w = this.box.clientWidth;
         const h = this.box.clientHeight;
         const style = getComputedStyle(this.box);
-        if (!w) return;
+        if (!w || !h) return;
         this.canvas.width = w * ratio, this.canvas.height = h * ratio;
         this.ratio = ratio;
         this.pen.font = `13px ${getComputedStyle(document.body).fontFamily}`;
@@ -177,9 +177,11 @@ class Overlay {
         return { reached, cut: over ? rest - late : 0, late: over ? late : 0, waiting: over ? 0 : rest, down: this.down.size - this.later,
             aside: this.aside.size, up: this.up };
     }
-    /* Lists how many nodes are in each state, with the symbol of the state.  This list is also the legend. */
-    tally(list, time = this.time) {
-        const c = this.counts(time);
+    /* Lists how many nodes are in each state, with the symbol of the state.  This list is also the legend.
+     * Screen readers get the numbers after the `name` of the variant. */
+    tally(list, name) {
+        const c = this.counts();
+        this.canvas.setAttribute("aria-label", `${name}: ${c.reached} of ${c.up} nodes reached, ${c.late} too late, ${c.cut} cut off, ${c.down} down`);
         list.replaceChildren();
         for (const [fate, n, word] of [["got", c.reached, "reached"], ["cut", c.late, "too late"], ["cut", c.cut, "cut off"],
             ["wait", c.waiting, "waiting"], ["down", c.down, "down"], ["down", this.later, "crashed meanwhile"],
@@ -188,7 +190,6 @@ class Overlay {
             const li = el(list, "li");
             mark(li, fate, fate === "got" || fate === "wait" ? this.color : fate), el(li, "b", {}, group(n)), li.append(` ${word}`);
         }
-        return c;
     }
     /* Returns an image of all links.  It is drawn only once, and again if the size changes. */
     ground() {
@@ -202,7 +203,8 @@ class Overlay {
         pen.lineWidth = this.dense ? .6 : .8;
         this.pairs(pen, this.links);
         pen.strokeStyle = this.colour.down, pen.globalAlpha = .8, pen.lineWidth = Math.max(1, this.dot * .35);
-        this.pairs(pen, this.cuts);
+        const isDrawn = (a, b) => !this.links.length || this.near[a].includes(b);       /* a cut can belong to another overlay */
+        this.pairs(pen, this.cuts.filter((_, i, ends) => isDrawn(ends[i & ~1], ends[i | 1])));
         return this.back;
     }
     pairs(pen, links) {
@@ -337,6 +339,23 @@ class Overlay {
             if (d < least) least = d, best = n;
         }
         return best;
+    }
+    /* Returns the node that is `step` places after the selected one.  The reached nodes come first, by their time, and
+     * the missed ones last. */
+    next(step) {
+        const rest = [...this.at.keys()].filter((n) => this.at[n] < 0), isMissed = (n) => !this.down.has(n) && !this.aside.has(n);
+        const all = [...this.order, ...rest.filter((n) => !isMissed(n)), ...rest.filter(isMissed)];
+        return all.at((Math.max(0, all.indexOf(this.hover)) + step) % all.length);
+    }
+    /* Calls select(node, overlay) when the pointer or a key selects a node, and with -1 when the selection ends.
+     * `steps` has the step of each key. */
+    listen(select, steps = { ArrowUp: -1, ArrowDown: 1 }) {
+        const { canvas } = this;
+        for (const type of ["pointermove", "click"]) canvas.addEventListener(type, (event) => select(this.pick(event), this));
+        for (const type of ["pointerleave", "blur"]) canvas.addEventListener(type, () => select(-1, this));
+        canvas.addEventListener("keydown", (event) => {
+            if (steps[event.key]) event.preventDefault(), select(this.next(steps[event.key]), this);
+        });
     }
     /* Shows a tooltip for a node, on the side away from the source, where the path does not cover it. */
     tell(node, lines) {

@@ -1,6 +1,6 @@
 /* The report page: the chosen setting or variant determines the chart and the replay. */
 "use strict";
-const data = JSON.parse($("#data").textContent), { variants, axis, combos, metric } = data, MOST_COMBOS = 5;
+const data = JSON.parse($("#data").textContent), { variants, axis, combos, metric } = data, MOST_COMBOS = 5, NAME_WIDTH = 100;
 const runs = data.runs > 1 ? `${metric.runs} Dots are single runs.` : "One run.";
 const tableNotes = new Set([...document.querySelectorAll("#section-results .note")].map((p) => p.textContent));
 for (const spread of data.spreads) if (spread) spread.at = spread.at.map((t) => t < 0 ? -1 : t / 1000);
@@ -46,7 +46,6 @@ function makeSlider() {
     slider = el(box, "input", { type: "range", min: 0, max: 1000, step: "any", "aria-label": axis.heading });
     labels = axis.texts.map((text) => el(box, "span", {}, text));
     labels.forEach((label, i) => label.addEventListener("click", () => choose(i)));
-    $("#what").textContent = axis.heading;
     slider.addEventListener("input", () => {
         const at = slider.xs[0] + slider.value / 1000 * (slider.xs[last] - slider.xs[0]);
         choose(slider.xs.reduce((best, x, i) => Math.abs(x - at) < Math.abs(slider.xs[best] - at) ? i : best, 0));
@@ -60,11 +59,19 @@ function placeThumb() {
 function placeSlider(xs) {
     const thumb = 24;
     slider.xs = xs, slider.style.left = `${xs[0] - thumb / 2}px`, slider.style.width = `${xs.at(-1) - xs[0] + thumb}px`;
-    labels.forEach((label, i) => { label.style.left = `${xs[i]}px`; });
+    labels.forEach((label, i) => {
+        const toEdge = Math.min(xs[i], $("#axis").clientWidth - xs[i]) + thumb / 2;
+        label.style.left = `${xs[i]}px`, label.textContent = axis.texts[i];
+        if (axis.names) shorten(label, Math.min(2 * toEdge, Math.max(NAME_WIDTH, xs[1] - xs[0] - 1)));
+    });
     placeThumb(), thinLabels();
 }
-/* Hides labels that would touch others, but never the label of the chosen setting. */
+/* Hides labels that would touch others, but never the label of the chosen setting.  If that is shortened, the heading
+ * of the axis has its whole text. */
 function thinLabels() {
+    const whole = axis.texts[state.place];
+    $("#what").textContent = axis.heading + (labels[state.place].textContent === whole ? "" : `: ${whole}`);
+
     const shown = [labels[state.place], labels[0], labels.at(-1), ...labels].filter((l, i, all) => all.indexOf(l) === i);
     const taken = [];
     for (const label of shown) {
@@ -107,7 +114,6 @@ function makeChoice(box, texts, change) {
 
 const panels = [];
 const timeline = data.spreads.some(Boolean) ? new Timeline($("#time"), $("#play"), { seconds: 8, go: moment }) : null;
-let pinned = null;
 
 /* The layout follows the publication that reached the most nodes.  Returns the sender of each node in this
  * publication. */
@@ -125,26 +131,6 @@ function makePanel(i) {
     }
     panels.push(panel);
 }
-function listen(overlay) {
-    const { canvas } = overlay;
-    canvas.addEventListener("pointermove", (event) => { if (pinned === null) ask(overlay.pick(event), overlay); });
-    canvas.addEventListener("pointerleave", () => { if (pinned === null) ask(-1); });
-    canvas.addEventListener("click", (event) => {
-        const n = overlay.pick(event);
-        pinned = n < 0 || n === pinned ? null : n;
-        ask(n, overlay);
-    });
-    canvas.addEventListener("blur", () => { pinned = null, ask(-1); });
-    canvas.addEventListener("keydown", (event) => {                 /* ↑ ↓: previous or next node by time of delivery */
-        const step = { ArrowUp: -1, ArrowDown: 1 }[event.key], { order } = overlay;
-        if (step) {
-            event.preventDefault();
-            event.stopPropagation();
-            pinned = order[(order.indexOf(overlay.hover) + step + order.length) % order.length];
-            ask(pinned, overlay);
-        }
-    });
-}
 function showPanel(panel, line) {
     const spread = data.spreads[indexOf(line, state.place)];
     panel.box.className = `overlay v${line.color}`, panel.box.hidden = !spread, panel.line = line;
@@ -156,13 +142,13 @@ function showPanel(panel, line) {
         panel.canvas.replaceChildren(), panel.canvas.className = "canvas";
         panel.overlay = new Overlay(panel.canvas, data.worlds[spread.world], layoutBy(spread.world), `v${line.color}`);
         panel.world = spread.world, panel.color = line.color;
-        listen(panel.overlay);
+        panel.overlay.listen(ask);
     }
     panel.overlay.show(spread);
 }
 function showOverlays() {
     if (!timeline) return;
-    pinned = null, ask(-1), timeline.pause();
+    ask(-1), timeline.pause();
     showPanel(panels[0], lines[0]);
     if (panels[1]) showPanel(panels[1], lines[state.picked || 1]);
     const shown = panels.filter((p) => p.overlay);
@@ -184,10 +170,7 @@ function showOverlays() {
 function moment(time, over) {
     for (const { overlay, counts, line } of panels) {
         if (!overlay) continue;
-        overlay.time = over ? Infinity : time, overlay.draw();
-        const c = overlay.tally(counts);
-        const words = `${line.name}: ${c.reached} of ${c.up} nodes reached, ${c.late} too late, ${c.cut} cut off, ${c.down} down`;
-        overlay.canvas.setAttribute("aria-label", words);
+        overlay.time = over ? Infinity : time, overlay.draw(), overlay.tally(counts, line.name);
     }
     $("#clock").textContent = over ? "at the end" : `${duration(time)} after publication`;
 }
@@ -307,7 +290,7 @@ function isReplayInView() {
 }
 
 document.addEventListener("keydown", (event) => {
-    if (event.key === "Escape") pinned = null, ask(-1);
+    if (event.key === "Escape") ask(-1);
     if (event.ctrlKey || event.metaKey || event.altKey || event.target.closest("#time, select, pre")) return;
     if (event.key === " " && timeline && isReplayInView() && !event.target.closest("button, summary, a, input[type=checkbox]")) {
         event.preventDefault();

@@ -1,18 +1,19 @@
-/* Shows how many nodes a publication has reached over time, as curves with a slider.  The replay takes `seconds`,
- * whatever the real duration was. */
+/* Shows how many nodes a publication has reached over time, as curves with a slider.  At a `speed` of 1, the replay
+ * takes `seconds`, whatever the real duration was. */
 "use strict";
 const EMPTY_AXIS_MS = 500;      /* the length of the axis while no node has been reached */
 class Timeline {
-    /* spec.seconds: duration of the replay; spec.go(time, is_end): called whenever the time changes. */
+    /* spec.seconds: duration of the replay; spec.go(time, is_end): called whenever the time changes.
+     * spec.steered(), if given, is called after the replay has started, stopped or jumped. */
     constructor(box, button, spec) {
-        Object.assign(this, { box, button, spec, end: EMPTY_AXIS_MS, time: EMPTY_AXIS_MS, playing: 0, curves: [] });
+        Object.assign(this, { box, button, spec, end: EMPTY_AXIS_MS, time: EMPTY_AXIS_MS, playing: 0, speed: 1, curves: [] });
         this.plot = el(box, "div", { class: "plot" });
         this.input = el(box, "input", { type: "range", min: 0, max: 1000, step: "any", value: 1000,
             "aria-label": "time since the publication" });
-        this.input.addEventListener("input", () => { this.pause(), this.go(this.input.value / 1000 * this.end); });
+        this.input.addEventListener("input", () => this.seek(this.input.value / 1000 * this.end));
         this.input.addEventListener("keydown", (event) => {
             const step = { ArrowLeft: -10, ArrowDown: -10, ArrowRight: 10, ArrowUp: 10, PageDown: -50, PageUp: 50 }[event.key];
-            if (step) event.preventDefault(), this.pause(), this.go(this.time + step * this.end / 500);
+            if (step) event.preventDefault(), this.seek(this.time + step * this.end / 500);
         });
         button.addEventListener("click", () => this.toggle());
         fitted(this.plot, () => this.draw());
@@ -79,14 +80,22 @@ class Timeline {
         this.move();
         this.spec.go(this.time, this.time >= this.end);
     }
-    toggle() { if (this.playing) this.pause(); else this.play(); }
+    seek(time) { this.pause(), this.go(time), this.spec.steered?.(); }
+    toggle() {
+        if (this.playing) this.pause(); else this.play();
+        this.spec.steered?.();
+    }
+    /* Returns the time that is shown `seconds` after `time`. */
+    after(time, seconds) { return time + seconds * this.speed * this.end / this.spec.seconds; }
+    /* Follows the clock and not the frames, which a hidden window does not get. */
     play() {
         if (this.time >= this.end) this.time = 0;
-        let before = 0;
-        const frame = (now) => {
-            if (before) this.go(this.time + (now - before) / 1000 * this.end / this.spec.seconds);
-            before = now;
-            if (this.time >= this.end) this.pause(); else this.playing = requestAnimationFrame(frame);
+        let before = performance.now();
+        const frame = () => {
+            const now = performance.now(), time = this.after(this.time, (now - before) / 1000);
+            if (time >= this.end) return this.seek(time);
+            before = now, this.playing = requestAnimationFrame(frame);
+            this.go(time);
         };
         this.playing = requestAnimationFrame(frame);
         this.label();

@@ -4,7 +4,7 @@
 // Writes into DIRECTORY the saved scenario (class.ini) and what the page showed for each variant (counts).
 "use strict";
 const fs = require("fs"), path = require("path");
-const { Browser, result, wait } = require("../page/browser.js");
+const { Browser, TIP_IS_SHOWN, placeOf, result, wait } = require("../page/browser.js");
 const [driverLog, url, directory, urlOfSix] = process.argv.slice(2), browser = new Browser(driverLog);
 const text = (selector) => browser.run("return document.querySelector(arguments[0]).textContent", selector);
 const click = (selector) => browser.run("document.querySelector(arguments[0]).click()", selector);
@@ -12,7 +12,7 @@ const state = () => browser.run(`return { panels: live.panels.map((p) => ({ name
     earlier: p.earlier.length, ever: (p.spread || { at: [] }).at.filter((t) => t > 0).length, ...p.spread && outcome(p) })), playing: !!timeline.playing }`);
 
 async function until(good, name) {
-    for (let i = 0; i < 200; i++) {
+    for (let i = 0; i < 1200; i++) {
         const now = await state();
         if (good(now)) { result(true, name); return now; }
         await wait(50);
@@ -20,6 +20,8 @@ async function until(good, name) {
     result(false, name, JSON.stringify(await state()));
     return state();
 }
+const expect = async (expression, name) => result(await browser.comes(expression), name, expression);
+const turnTo = (handle) => browser.ask("POST", "/window", { handle });
 const slide = (share) => browser.run(`const i = document.querySelector("#axis input"); i.value = arguments[0]; i.dispatchEvent(new Event("input"))`, share);
 /* Clicks the node in the first overlay, as a person would. */
 async function strike(node) {
@@ -46,16 +48,108 @@ async function settings() {
     const loss = await browser.run(`return [...document.querySelectorAll("#network select")].pop().value`);
     result(loss === "20 %", "the menu keeps the loss", loss);
     await click("#publish");
-    await until((now) => now.playing, "plumtree is replayed");
-    await browser.run("timeline.pause(), timeline.go(Infinity)");
+    await expect("live.published", "plumtree is replayed");
+    await browser.run("timeline.seek(Infinity)");
     await until((now) => now.panels[1].dots === 1, "and leaves a dot on the new curve");
     await fits("it also fits with control messages and earlier curves");
     const headline = await text("#answer");
     await browser.run(`send({ do: "nonsense" })`);
-    for (let i = 0; i < 200 && !(await text("#problem")); i++) await wait(50);
+    await browser.comes(`$("#problem").textContent`);
     result(/unknown message/.test(await text("#problem")) && await text("#answer") === headline, "an error is not the headline", headline);
     await pick("#network select", "0 %");
     await until((now) => now.panels[0].dots === 51, "an earlier setting continues its curve");
+}
+
+async function crashDuringPause() {
+    await click("#publish");
+    await expect("live.published", "a publication is replayed");
+    await browser.run("timeline.seek(30)");
+    await strike(2);
+    await expect("live.failures.some((f) => f[0] === 2 && f[2] === 30)", "a click during a pause crashes the node at the time shown");
+    await expect("live.published && timeline.time === 30 && !timeline.playing && !live.panels[0].dots.length", "the replay waits, without a dot");
+    await pick("#speed", "4");
+    await expect("timeline.after(0, 1) === timeline.end / 2", "at four times the speed, a second shows half of it");
+    await click("#play");
+}
+
+/* All that two viewers must agree on. */
+const VIEW = `JSON.stringify([timeline.playing ? "plays" : $("#clock").textContent, $("#speed").value, $("#pair").innerText,
+    [...document.querySelectorAll("#pair select, #network select")].map((list) => list.value), live.panels.map((p) => [p.dots, p.earlier])])`;
+const look = () => browser.run(`return ${VIEW}`);
+const shows = (view, name) => expect(`${VIEW} === ${JSON.stringify(view)}`, name);
+
+async function twoViewers() {
+    await click("#publish");
+    await browser.comes("live.published");
+    await browser.run("timeline.seek(timeline.end / 2)");
+    const first = await browser.ask("GET", "/window"), half = await look();
+    const { handle: second } = await browser.ask("POST", "/window/new", { type: "window" });
+    await turnTo(second), await browser.size(1280, 720);
+    await browser.ask("POST", "/url", { url });
+    await shows(half, "a second viewer gets the chart, the settings and the moment of the first");
+    await expect("live.panels.every((p) => p.overlay.canvas.height > 200)", "its overlays have their height in a wide window");
+    await expect(`[...document.querySelectorAll("button, select, input")].every((e) => e.disabled || !e.checkVisibility())`, "it has no control");
+    await browser.run(`send({ do: "share", share: 0 })`);
+    await expect(`/only watch/.test($("#problem").textContent) && live.panels[0].overlay.down.size === 31`, "and cannot change the world");
+    const part = await browser.run(`said.replay({ state: { part: .25, speed: .5, playing: true }, age: 4e6 }), timeline.pause();
+        return timeline.time / timeline.end`);
+    result(Math.abs(part - .5) < 1e-9, "it catches up with a replay that has gone on", part);
+
+    await turnTo(first), await pick("#speed", "0.25"), await click("#play");
+    await turnTo(second);
+    await expect("timeline.playing && timeline.speed === .25", "it plays when the first viewer does, and at that speed");
+    await turnTo(first), await browser.run("timeline.seek(timeline.end / 3)");
+    const third = await look();
+    await turnTo(second), await shows(third, "and stops at the same moment");
+
+    await turnTo(first), await browser.ask("POST", "/refresh", {});
+    await expect("live.drives", "after a reload, the first viewer keeps its role");
+    await shows(third, "and its chart and replay");
+    await click("#others");
+    await expect("!live.published && live.panels[0].dots.length === 52", "a publication whose replay is broken off gets its dot");
+    const next = await look();
+    await turnTo(second), await shows(next, "the second viewer follows to the next publication");
+    await browser.size(400, 800);
+    await expect("!live.drives && document.scrollingElement.scrollWidth <= 400", "its page fits a phone");
+    await browser.size(1280, 720);
+    return [first, second];
+}
+
+async function startAfresh(first, second) {
+    const isFresh = `live.panels.every((p) => p.spread && !p.spread.down.length && !p.dots.length && !p.earlier.length)
+        && live.panels[1].setting.protocol === "flood" && !location.hash`;
+    await turnTo(first), await click("#buttons .reset");
+    await expect(isFresh, "Start afresh removes failures, dots and settings");
+    await turnTo(second), await expect(isFresh, "also for the second viewer");
+    await turnTo(first);
+}
+
+async function cutLink() {
+    const link = await browser.run(`const [tree, mesh] = live.panels.map((p) => p.overlay);
+        return [0, tree.near[0].find((n) => !mesh.near[0].includes(n))]`);
+    await browser.run(`send({ do: "fail", link: arguments[0], at: 0 })`, link);
+    await browser.comes("live.panels[1].spread.cuts.length");
+    const red = await browser.run(`return live.panels.map(({ overlay }) => {
+        const { width, height } = overlay.canvas, copy = new OffscreenCanvas(width, height).getContext("2d", { willReadFrequently: true });
+        copy.drawImage(overlay.canvas, 0, 0);
+        return copy.getImageData(0, 0, width, height).data.some((red, i, all) => i % 4 === 0 && red > all[i + 1] + 100 && all[i + 3] > 100);
+    })`);
+    result(String(red) === "true,false", "only the overlay that has a link draws its cut", red);
+    await click("#revive");
+    await browser.comes("!live.failures.length");
+}
+
+async function tooltip() {
+    await browser.point(placeOf("live.panels[0].overlay", 5), true);
+    await expect(`/down: click to repair/.test($("#tip")?.textContent)`, "the tooltip follows the state of its node");
+    await browser.point("[5, 5]");
+    await expect(`!(${TIP_IS_SHOWN})`, "it goes when the mouse leaves");
+    await browser.keys("ArrowDown");
+    await expect(TIP_IS_SHOWN, "the keyboard shows it too");
+    await browser.run("document.activeElement.blur()");
+    await expect(`!(${TIP_IS_SHOWN})`, "it goes with the focus");
+    await click("#revive");
+    await browser.comes("!live.failures.length");
 }
 
 async function sixVariants() {
@@ -68,8 +162,8 @@ async function sixVariants() {
     result(symbols.length === 3 && new Set(symbols).size === 3, "waiting members and non-members have their own symbols", symbols);
 
     await click("#publish");
-    await until((now) => now.playing, "their publication is replayed");
-    await browser.run("timeline.pause(), timeline.go(Infinity)");
+    await expect("live.published", "their publication is replayed");
+    await browser.run("timeline.seek(Infinity)");
     await browser.settle();
     const outside = await browser.run(`return [...document.querySelectorAll("button, input, select, canvas")]
         .filter((e) => e.checkVisibility())
@@ -90,10 +184,10 @@ async function main() {
     await until((now) => now.panels[0].down === 0, "another click repairs it");
     await slide(.25);
     await until((now) => now.panels[0].down === 30, "the slider crashes a share of the nodes");
-    await click("#publish");
-    await until((now) => now.playing, "a publication is replayed");
-    await strike(2);
+    await crashDuringPause();
     const { panels: [tree, mesh] } = await until((now) => !now.playing && now.panels[0].dots === 1, "the replay ends, and leaves a dot for each variant");
+    const dots = await browser.run("return live.panels.map((p) => p.dots[0])");
+    result([tree, mesh].every((p, i) => String(dots[i]) === String([31 / 121, p.reached / 89])), "the dots are those of the legends", dots);
     result(tree.reached < mesh.reached && mesh.reached >= mesh.others - 1, "the mesh reaches more nodes than the tree", JSON.stringify([tree, mesh]));
     const said = await text("#answer"), legends = await text("#pair");
     result(said.startsWith("30 nodes were down, and 1 node crashed on the way") && mesh.others === 89
@@ -110,7 +204,7 @@ async function main() {
     result(await text("#chart .y-label") === "delivery ratio", "the y axis has a label");
     await fits("the page fits into 1280 x 720");
     await click("#save");
-    for (let i = 0; i < 50 && !(await text("#ini")); i++) await wait(50);
+    await browser.comes(`$("#ini").textContent`);
     fs.writeFileSync(path.join(directory, "class.ini"), await text("#ini"));
     fs.writeFileSync(path.join(directory, "counts"), [tree, mesh].map((p) => `${p.name},${p.ever / (p.others + p.late)},${p.messages}\n`).join(""));
     await click("#dialog .main");
@@ -118,19 +212,10 @@ async function main() {
     await until((now) => now.panels.every((p) => p.dots === 51), "50 publications add 50 dots");
     await settings();
 
-    const first = await browser.ask("GET", "/window"), second = await browser.ask("POST", "/window/new", { type: "tab" });
-    await browser.ask("POST", "/window", { handle: second.handle });
-    await browser.ask("POST", "/url", { url });
-    await until((now) => now.panels.length === 2 && now.panels[0].down === 31, "a second viewer sees the same world");
-    await browser.run(`send({ do: "share", share: 0 })`);
-    await wait(300);
-    result((await state()).panels[0].down === 31, "and cannot change it", JSON.stringify(await state()));
-    await browser.ask("POST", "/window", { handle: first });
-    await slide(0);
-    await until((now) => now.panels[0].down === 0, "the first viewer repairs all nodes");
-    await browser.ask("POST", "/window", { handle: second.handle });
-    await until((now) => now.panels[0].down === 0, "and the second one sees it");
-    await browser.ask("POST", "/window", { handle: first });
+    const [first, second] = await twoViewers();
+    await startAfresh(first, second);
+    await cutLink();
+    await tooltip();
     await strike(7);
     await until((now) => now.panels[0].down === 1, "a node is down");
     const address = await browser.run("return location.href");
@@ -138,7 +223,8 @@ async function main() {
     await strike(7);
     await until((now) => now.panels[0].down === 0, "the node is repaired");
     await browser.ask("DELETE", "/window");
-    await browser.ask("POST", "/window", { handle: second.handle });
+    await turnTo(second);
+    await expect("live.drives", "the next viewer takes over");
     await browser.ask("POST", "/url", { url: "about:blank" });
     await browser.ask("POST", "/url", { url: address });
     await until((now) => now.panels[0]?.down === 1, "who opens the address restores it");

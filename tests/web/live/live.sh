@@ -22,7 +22,7 @@ server=$!
 six=$!
 driver=
 clean_up() { { kill -9 $server $six $driver; wait; } 2>/dev/null; rm -rf "$work"; }
-for _ in $(seq 100); do [ -s said ] && [ -s six-said ] && break; sleep 0.1; done
+for _ in $(seq 600); do [ -s said ] && [ -s six-said ] && break; sleep 0.1; done
 grep -q 'without libsoup' said && { echo '1..0 # SKIP built without libsoup'; exit; }
 url=$(head -1 said) host=$(cut -d/ -f3 said | head -1)
 
@@ -35,7 +35,7 @@ status() { curl -s -o /dev/null -w '%{http_code}' "$@"; }
 
 HOME=$work chromedriver --port=0 >"$work/driver.log" 2>&1 &
 driver=$!
-timeout 120 node "$here/live.js" "$work/driver.log" "$url" "$work" "$(grep -m1 ^http six-said)" > steps
+timeout 600 node "$here/live.js" "$work/driver.log" "$url" "$work" "$(grep -m1 ^http six-said)" > steps
 while read -r line; do
     case $line in ok*|not\ ok*) outcome "$([ "${line%% *}" = ok ]; echo $?)" "${line#*ok * }" ;; *) echo "$line" ;; esac
 done < steps

@@ -386,6 +386,10 @@ static void a_process_that_crashes_is_in_the_chart(void)
     g_autoptr(GPtrArray) saved = ask(world, "{\"do\":\"save\"}");
     g_assert_nonnull(strstr(said(saved, "scenario"), "target = server"));
     g_assert_null(strstr(said(saved, "scenario"), "nobody"));
+
+    g_autoptr(GPtrArray) afresh = ask(world, "{\"do\":\"reset\"}");
+    g_assert_null(strstr(said(afresh, "talk"), "process down"));
+    g_assert_nonnull(strstr(said(afresh, "talk"), "host down")); /* the scenario's own failure is back */
     live_world_free(world);
 }
 

@@ -54,10 +54,28 @@ class Browser {
         await this.command("Emulation.setEmulatedMedia", { media, features: [{ name: "prefers-color-scheme", value: scheme }] });
         await this.settle();
     }
+    /* Waits until the expression is true in the page.  Returns false if that does not happen within a minute. */
+    async comes(expression) {
+        for (let i = 0; i < 1200; i++) {
+            if (await this.run(`return !!(${expression})`)) return true;
+            await wait(50);
+        }
+        return false;
+    }
+    /* Moves the mouse to the point of the window that the expression gives as [x, y], and may click there. */
+    async point(expression, clicks = false) {
+        const [x, y] = await this.run(`return ${expression}`);
+        for (const type of clicks ? ["mouseMoved", "mousePressed", "mouseReleased"] : ["mouseMoved"])
+            await this.command("Input.dispatchMouseEvent", { type, x, y, ...type !== "mouseMoved" && { button: "left", clickCount: 1 } });
+    }
     keys(...names) {
         const actions = names.flatMap((name) => [{ type: "keyDown", value: KEYS[name] || name }, { type: "keyUp", value: KEYS[name] || name }]);
         return this.ask("POST", "/actions", { actions: [{ type: "key", id: "keys", actions }] });
     }
 }
 
-module.exports = { Browser, result, wait, done: () => console.log(`1..${count}`) };
+/* Expressions for the page. */
+const TIP_IS_SHOWN = `document.querySelector("#tip")?.style.visibility === "visible"`;
+const placeOf = (overlay, node) => `((o, box = o.canvas.getBoundingClientRect()) => [box.left + o.px[${node}], box.top + o.py[${node}]])(${overlay})`;
+
+module.exports = { Browser, TIP_IS_SHOWN, placeOf, result, wait, done: () => console.log(`1..${count}`) };

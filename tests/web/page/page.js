@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Checks report pages in headless Chromium; usage: node page.js DRIVER_LOG DIRECTORY
 //
-// DIRECTORY has the pages sweep, variants, single, talk and group, the numbers of their databases (expected.json), and the names
+// DIRECTORY has the pages sweep, variants, single, talk, group, cases and senders, the numbers of their databases (expected.json), and the names
 // that the sweep's tables of messages have (labels).
 "use strict";
 const fs = require("fs"), path = require("path"), { execFileSync } = require("child_process");
-const { Browser, result, wait, done } = require("./browser.js");
+const { Browser, TIP_IS_SHOWN, placeOf, result, wait, done } = require("./browser.js");
 const [driverLog, directory] = process.argv.slice(2);
 const expected = JSON.parse(fs.readFileSync(path.join(directory, "expected.json"), "utf8"));
 const labels = fs.readFileSync(path.join(directory, "labels"), "utf8").trimEnd().split("\n");
@@ -48,6 +48,9 @@ async function fits(name) {
         .filter((e) => e.checkVisibility() && e.getBoundingClientRect().width)
         .map((e) => parseFloat(getComputedStyle(e).fontSize) * (e.getScreenCTM?.().a ?? 1))`);
     result(heights.length && Math.min(...heights) >= 10, `${name}: on a phone, the summary has letters of at least 10 px`, Math.min(...heights));
+    const cut = await browser.run(`return [...document.querySelectorAll(".image svg, .scroll")]
+        .filter((e) => e.checkVisibility() && e.getBoundingClientRect().right > innerWidth).map((e) => e.closest("figure").id)`);
+    result(!cut.length, `${name}: its figures fit, and its tables scroll within the page`, cut);
     await browser.size(1280);
 }
 
@@ -126,6 +129,31 @@ async function nodes() {
     result(await browser.run(`return document.querySelector("#tip").style.visibility`) === "hidden", "overlay: Escape hides the way", "");
 }
 
+async function missedNode() {
+    await browser.run(`choose(2), document.querySelector(".canvas canvas").focus()`);
+    await browser.keys("ArrowUp");
+    const words = await text("#tip");
+    result(/up, but not reached/.test(words), "overlay: the keyboard selects a missed node too", words);
+    await browser.keys("Escape");
+}
+
+async function mouse() {
+    const chart = `((box) => [box.left + slider.xs[0], box.top + 100])(document.querySelector("#hero").getBoundingClientRect())`;
+    await browser.run(`choose(2), document.querySelector("#stage").scrollIntoView()`);
+    await browser.point(chart), await browser.settle();
+    result(await browser.run("return state.place") === 2, "sweep: the chosen setting stays while the mouse crosses the chart", "");
+    await browser.point(chart, true);
+    result(await browser.comes("state.place === 0"), "sweep: a click on the chart chooses another", "");
+
+    for (const [cause, leave] of Object.entries({ "the mouse leaves": () => browser.point("[5, 5]"), "the page scrolls": () => browser.run("scrollBy(0, -1)") })) {
+        await browser.point(placeOf("panels[0].overlay", 5), true);
+        const wasShown = await browser.comes(TIP_IS_SHOWN);
+        await leave();
+        result(wasShown && await browser.comes(`!(${TIP_IS_SHOWN})`), `overlay: the tooltip goes when ${cause}`, "");
+    }
+    await browser.point("[5, 5]");
+}
+
 async function once() {
     const [words, network] = await browser.run(`return [document.body.innerText, document.querySelectorAll("dd")[1].innerText]`);
     result(words.split(network).length === 2, "sweep: the set-up is stated once", network);
@@ -184,6 +212,25 @@ async function group() {
     result(looks.waiting > 1.5 * looks.aside, "group: a waiting member is larger than a non-member", JSON.stringify(looks));
     result(looks.symbols.length === 3 && new Set(looks.symbols).size === 3, "group: and has another symbol in the legend", looks.symbols);
     result(new Set(looks.about.filter(Boolean)).size === 3, "group: each variant has its own description", looks.about);
+}
+
+async function cases() {
+    const terms = await browser.run(`return [...document.querySelectorAll("#section-answer dt")].map((e) =>
+        ({ text: e.textContent, weight: +getComputedStyle(e).fontWeight, share: e.offsetWidth / e.parentElement.offsetWidth }))`);
+    const remark = terms.find((term) => term.text === "Unequal");
+    result(remark?.weight < terms[0].weight, "cases: a remark does not look like a case", JSON.stringify(terms));
+    result(terms.every((term) => term.share < 1 / 3), "cases: long labels leave room for the answer", JSON.stringify(terms));
+
+    await browser.size(390);
+    const [places, heading] = await browser.run(`return [labels.map((e) => e.checkVisibility({ visibilityProperty: true })
+        && e.getBoundingClientRect().left >= 0), document.querySelector("#what").textContent.endsWith(axis.texts[state.place])]`);
+    result(String(places) === "true,true" && heading, "cases: on a phone the chart names each, and the chosen one in full", [places, heading]);
+}
+
+/* Of 100 calls, one per second, those fail that do not outlast an outage of the office: 10 s, less the deadline of 5 s. */
+async function senders() {
+    const found = /with mesh, "seller" completes 100\.0\s% on average; "caller" ([\d.]+)/.exec(await text("#section-answer"));
+    result(Math.abs(found?.[1] - 95) <= 1, "senders: the answer compares the queue with the calls", await text("#section-answer dl"));
 }
 
 async function hostile() {
@@ -313,7 +360,8 @@ async function nothingToReplay() {
     await browser.start(path.join(directory, "profile"));
     try {
         for (const [name, checks] of Object.entries({ variants: [opening, variants, prints], single: [], bare: [], talk: [talk], group: [group],
-            strips: [strips], sweep: [once, slider, replay, nodes, hostile, themes, prints, saves, savesResolution, savesCharts, nothingToReplay] })) {
+            cases: [cases], senders: [senders], strips: [strips],
+            sweep: [once, slider, replay, nodes, missedNode, mouse, hostile, themes, prints, saves, savesResolution, savesCharts, nothingToReplay] })) {
             const bytes = fs.statSync(page(name)).size;
             result(bytes < MOST_BYTES, `${name}: the file is smaller than 1.5 MB`, bytes);
             await browser.size(1280);

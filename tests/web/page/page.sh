@@ -1,6 +1,6 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-3.0-or-later
-# Opens the kinds of report pages in a browser: of a sweep, of variants, of one run, of a group, and of processes that talk.
+# Opens the kinds of report pages in a browser: of a sweep, of variants, of one run, of a group, of cases, and of processes that talk.
 set -u
 here=$(cd "$(dirname "$0")" && pwd)
 banyan=$(realpath "${BANYAN:-./banyan}")
@@ -35,6 +35,8 @@ page bare million --set overlay.nodes=20 --replications 1
 sql bare "DELETE FROM node"       # nothing to replay
 page talk ipc/rpc-server-crash --replications 2
 page group ../tests/web/page/group
+page cases ../tests/web/page/cases
+page senders ipc/rpc-against-queues --replications 2
 
 cat >"$work/labels" <<'END'
 <script>window.pwned = 1</script>
@@ -91,12 +93,12 @@ sql sweep "
                                                       'variants', json(variants))) FROM settings),
         'packets', $(sql talk 'SELECT count(*) FROM packet WHERE run = (SELECT min(run) FROM packet)'))" >"$work/expected.json" || exit 1
 
-for name in sweep variants strips single bare talk group; do write $name; done
+for name in sweep variants strips single bare talk group cases senders; do write $name; done
 "$banyan" plot "$work/talk" >/dev/null || exit 1
 [ -z "${KEEP:-}" ] || cp "$work"/*.html "$work/expected.json" "$KEEP"
 set -m                                      # a process group of its own
 HOME=$work chromedriver --port=0 >"$work/driver.log" 2>&1 &
 driver=$!
 set +m
-timeout 120 node "$here/page.js" "$work/driver.log" "$work" &
+timeout 600 node "$here/page.js" "$work/driver.log" "$work" &
 wait $!
