@@ -145,6 +145,11 @@ whole = ratios_of_all(path, "8000s")
 check(whole != ratios_of_all(path, "300s"), "endless churn has latecomers")
 equal(ratios_of_all(path, "auto"), whole, "the cut of endless churn keeps their deliveries")
 
+# With the usual heartbeat, the first try could be given up before a node that is down from the start comes up.
+path = scenario(FILE, TREE, LATECOMERS, "failure.f.session = 200 h; protocol.heartbeat = 1 s",
+                "scenario.first-replication = 3; scenario.replications = 1")
+equal([float(*ratios_of_all(path, drain)) for drain in ("300s", "auto")], [68 / 69, 1], "also those of an absent node")
+
 # Here 20 % do, so the whole first try would have been cut too.
 path = scenario(FILE, TREE, LATECOMERS, "failure.f.session = 10 h; overlay.nodes = 14")
 equal(ratios_of_all(path, "auto"), ratios_of_all(path, "300s"), "unless the churn of the whole try distorts the cost")

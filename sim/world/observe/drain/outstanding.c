@@ -250,6 +250,12 @@ static void lacking_add(Lacking *lacking, const World *world, const PublicationS
 Lacking lacking_find(const World *world, SimTime until)
 {
     g_autofree uint64_t *reachable = nodes_reachable(world, world->now, until);
+    for (guint i = 0; i < world->changes->list->len; i++) { /* a node that is absent from the start has no healing */
+        const Change *change = &g_array_index(world->changes->list, Change, i);
+        if (change->type == CHANGE_NODE && change->up && change->time >= world->now && change->time <= until)
+            bit_set(reachable, change->node);
+    }
+
     Lacking lacking = { 0 };
     for (guint i = 0; i < world->publishing->due->len; i++) {
         const PublicationState *publication = publication_due(world, i);
