@@ -59,6 +59,18 @@ equal(sorted(rows("SELECT kind, messages FROM traffic")), sorted({(kind, WANTED.
       "each name has one count")
 equal(rows(METRICS), plain, "recording changes no metric")
 
+counting = protocol('''
+    counters = ["starts"]
+    def start(self):
+        self.count("starts")
+    def publish(self, p):
+        pass
+    def receive(self, sender, message):
+        pass''')
+check("counter starts is 0" in banyan("run", *counting, "-o", "early").stderr, "counts before time 0 get a note")
+equal(run(*counting, "--set=scenario.settle=0s")("SELECT value FROM metric WHERE name = 'starts'"), [(2,)],
+      "whose remedy counts both nodes")
+
 output = text("run", *sending("[f'm{i}' for i in range(300)]"), *RECORD, "-o", "many")
 equal(query("many")("SELECT count(*), sum(messages * (kind = 'other')) FROM traffic"), [(255, 300 - 254)],
       "after 254 names, the rest is 'other'")
