@@ -90,6 +90,14 @@ def failure_bands():
 
 
 def judged_values():
+    draw("scenario.replications=3; overlay.kind=random-regular; overlay.arity=; overlay.degree=4; overlay.nodes=30",
+         "failure f.kind=crash; failure f.count=1; protocol.kind=tree; protocol.repair=neighbor; protocol.recover=yes",
+         "sweep.failure.f.count=1, 2, 3, 4; plot p.x=failure.f.count; plot p.y=delivery_ratio")
+    rows = json.loads(Path("out/summary.json").read_text())["variants"]
+    lows = [round(100 * row["metrics"]["delivery_ratio"]["ci95"][0], 6) for row in rows]
+    check(max(lows) < 99 and [round(float(row["low"]), 6) for row in data("p")] == lows,
+          "equal runs with random damage have the band of the table", (lows, data("p")))
+
     draw("scenario.replications=10; workload w.publications=30; protocol.kind=tree; failure f.kind=crash",
          "failure f.count=1; failure f.at=10 s; variant static.label=static",
          "variant repaired.protocol.repair=grandparent", report=True)

@@ -63,11 +63,10 @@ PlotCurve *curves_of(PlotCurves *chart, const PlotCell *cell)
 
 PlotCurvePoint *curve_point(PlotCurve *curve, double x, const Estimate *mean)
 {
-    bool equal = mean->count > 1 && mean->least == mean->most; /* a band would suggest that the runs differ */
     PlotCurvePoint point = { .x = x,
                              .value = mean->value,
-                             .low = isfinite(mean->low) && !equal ? mean->low : mean->value,
-                             .high = isfinite(mean->high) && !equal ? mean->high : mean->value,
+                             .low = isfinite(mean->low) ? mean->low : mean->value,
+                             .high = isfinite(mean->high) ? mean->high : mean->value,
                              .y_bound = mean->cut };
     if (point.value >= 0 && !(mean->least < 0))
         point.low = fmax(point.low, 0); /* no run is below 0 */

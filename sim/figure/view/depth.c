@@ -32,7 +32,8 @@ static double add_points(PlotCurves *chart, PlotCurve *curve)
         } while (has_row && query_number(rows, 0) == low);
 
         Estimate mean = statistics_mean(&g_array_index(shares, double, 0), shares->len, SAMPLES_CONFIDENCE);
-        mean = estimate_of_share(mean, SAMPLES_CONFIDENCE);
+        if (mean.least < mean.most) /* else a band would suggest that the runs differ */
+            mean = estimate_of_share(mean, SAMPLES_CONFIDENCE);
         curve_point(curve, (low + last) / 2, &mean)->printed = view_quantity("delivery_ratio", &mean);
 
         run_count_include(&chart->runs, shares->len);
