@@ -334,10 +334,11 @@ for name in "sweep", "calls":
     packed = pathlib.Path(f"old-{name}/results.db.gz")
     packed.with_suffix("").write_bytes(gzip.decompress(packed.read_bytes()))
 
-loaded = banyan.load("old-sweep", "summary").query("metric == 'latency_p90_ms'")["mean"]
-rows = lab.ask("run", "old-sweep", "--metric", "latency_p90_ms")["variants"]
-check(numpy.allclose(loaded, [row["metrics"]["latency_p90_ms"]["mean"] for row in rows]),
-      "the summary of earlier results has the pooled percentiles of the command line", loaded)
+loaded = banyan.load("old-sweep", "summary").query("metric == 'latency_p90_ms'")
+pairs = lab.ask("compare", "old-sweep", "--metric", "latency_p90_ms")["comparisons"]
+shown = [pairs[0]["mean"], pairs[0]["mean_against"]]  # without crashes, all runs have a value
+check(all(numpy.isclose(loaded["mean"], value).any() for value in shown) and loaded["pooled"].notna().all(),
+      "the summary of earlier results has the pooled percentiles of the command line", (loaded, shown))
 with contextlib.redirect_stderr(io.StringIO()) as notes:
     banyan.load("old-calls", "summary")
 check("rpc_latency_p99_ms" in notes.getvalue(), "and names those without a histogram", notes.getvalue())

@@ -17,12 +17,13 @@ static guint marks_of_table(const Summary *summary, const GPtrArray *columns)
 
 static void columns_explain_words(const Summary *summary, const GPtrArray *columns, GPtrArray *footnotes)
 {
+    bool has_absence_note = marks_of_table(summary, columns) & 1U << MARK_ABSENCE;
     for (guint c = 0; c < columns->len; c++) {
         const SummaryColumn *column = columns->pdata[c];
         for (guint row = 0; row < summary->rows->len; row++) {
             const SummaryCell *cell = summary_cell(column, row);
             const SummaryRow *id = summary_row(summary, row);
-            if (cell->is_empty && column->marks & 1U << MARK_ABSENCE && g_str_equal(cell->value, ABSENCE_SOURCE))
+            if (cell->is_empty && has_absence_note && g_str_equal(cell->value, ABSENCE_SOURCE))
                 continue; /* the note on the star says it */
 
             if (cell->is_empty)

@@ -47,8 +47,8 @@ says(3, "no source was up for 65 % of the publications", "`run` gives the reason
 cases = scenario(STREAM + "source = 0; [overlay] kind = chain; [failure f] kind = crash; at = 6.5 s; nodes = 1; "
                  "[case inner] [case all] failure.f.nodes = all; ")
 screen = " ".join(banyan("run", cases, "--fresh").stdout.split())
-equal([screen.count(words) for words in ("5 nodes crash", "source was down", "nodes = all")], [1, 1, 0],
-      "the screen says each fact once")
+equal([screen.count(words) for words in ("5 nodes crash", "source was down", "nodes = all", "could not send")],
+      [1, 1, 0, 1], "the screen says each fact once")
 
 dead = scenario(DEAD)
 for command in "tune", "choose":
