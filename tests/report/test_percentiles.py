@@ -105,8 +105,8 @@ says(0, "as: completed within 80 ms", "the part of a sender is about calls", "ru
      "--metric", "within(80 ms)[as]")
 scenario(STUDIES["a long tail"][0] + "[process s]\nnode = 1\n[process k]\nnode = 2\n[rpc api]\nserver = s\n"
          "[rpc-client c]\nprocesses = k\nrpc = api\ncalls = 5\n", runs=2)
-says(0, "c: time per call", "also beside publications", "run", "s.ini", "-o", "mixed", "--metric", "percentile(90 %)[c]")
-says(2, "name a part that the runs have", "an unknown part", "run", "s.ini", "-o", "mixed", "--metric", "within(1 s)[x]")
+says(0, "c: time per call", "also beside publications", "run", "s.ini", "-o", "mix", "--metric", "percentile(90 %)[c]")
+says(2, "name a part that the runs have", "an unknown part", "run", "s.ini", "-o", "mix", "--metric", "within(1 s)[x]")
 says(0, "within(500 ms), a metric", "explain knows them", "explain", "within(1 s)")
 
 # ---- one value everywhere
