@@ -100,10 +100,18 @@ void run_times_know(RunTimes *run, double level, double time)
         run->known[run->known_count++] = (KnownPercentile){ level, time, time };
 }
 
-static double count_before(const RunTimes *run, uint32_t bucket)
+/* A limit includes the earlier buckets, and this part of its own. */
+typedef struct {
+    uint32_t bucket;
+    double part;
+} BucketPart;
+
+static double count_within(const RunTimes *run, BucketPart reach)
 {
-    uint32_t end = run ? binary_search(i, 0, run->count, run->steps[i].bucket < bucket) : 0;
-    return end ? (double)run->steps[end - 1].total : 0;
+    uint32_t end = run ? binary_search(i, 0, run->count, run->steps[i].bucket < reach.bucket) : 0;
+    double before = end ? (double)run->steps[end - 1].total : 0;
+    bool has_bucket = run && end < run->count && run->steps[end].bucket == reach.bucket;
+    return has_bucket ? before + reach.part * ((double)run->steps[end].total - before) : before;
 }
 
 double run_times_count(const RunTimes *run)
@@ -113,7 +121,7 @@ double run_times_count(const RunTimes *run)
 
 double run_times_up_to_bucket(const RunTimes *run, double limit)
 {
-    return count_before(run, bucket_of(limit) + 1);
+    return count_within(run, (BucketPart){ bucket_of(limit), 1 });
 }
 
 /* ---- pooling ---- */
@@ -284,16 +292,18 @@ double pooled_times_quantile(const PooledTimes *pool, double level)
     return time;
 }
 
-double pooled_times_within(const PooledTimes *pool, const RunTimes *run, double limit)
+static BucketPart reach_of(const PooledTimes *pool, double limit)
 {
     uint32_t bucket = bucket_of(limit);
-    double before = count_before(run, bucket);
     const TimeBin *bin = find_bin(pool, bucket);
     if (!bin || limit < bin->least)
-        return before;
+        return (BucketPart){ bucket, 0 };
+    return (BucketPart){ bucket, limit >= bin->most ? 1 : (limit - bin->least) / (bin->most - bin->least) };
+}
 
-    double part = limit >= bin->most ? 1 : (limit - bin->least) / (bin->most - bin->least);
-    return before + part * (count_before(run, bucket + 1) - before);
+double pooled_times_within(const PooledTimes *pool, const RunTimes *run, double limit)
+{
+    return count_within(run, reach_of(pool, limit));
 }
 
 /* ---- intervals ---- */
@@ -305,9 +315,10 @@ static Estimate share_within(const PooledTimes *pool, double limit, double confi
     g_autofree double *within = g_new(double, pool->run_count);
     g_autofree double *all = g_new(double, pool->run_count);
     g_autofree double *shares = g_new(double, pool->run_count);
+    BucketPart reach = reach_of(pool, limit);
     guint count = 0;
     for (guint r = 0; r < pool->run_count; r++) {
-        within[count] = pooled_times_within(pool, pool->runs[r], limit);
+        within[count] = count_within(pool->runs[r], reach);
         all[count] = run_times_count(pool->runs[r]);
         shares[count] = within[count] / all[count];
         count += all[count] > 0;
@@ -343,7 +354,7 @@ static bool is_record(const PooledTimes *pool, double time)
     uint32_t last = bin_at(pool, pool->bins->len - 1)->bucket;
     guint runs = 0;
     for (guint r = 0; r < pool->run_count; r++)
-        runs += run_times_count(pool->runs[r]) > count_before(pool->runs[r], last);
+        runs += run_times_count(pool->runs[r]) > count_within(pool->runs[r], (BucketPart){ last, 0 });
     return runs == 1 && bucket_of(time) >= last;
 }
 

@@ -57,16 +57,20 @@ Estimate percentile_of_runs(const Samples *samples, RowId row, const char *metri
 /* ---- differences ---- */
 
 /* Returns the pooled percentile, and gives each run its contribution to it as its value. */
-static double linearize(const Samples *samples, RowId row, const char *metric, GArray *runs, double confidence)
+static double linearize(const Samples *samples, RowId row, const char *metric, GArray *runs)
 {
     if (runs_agree(runs))
         return g_array_index(runs, Sample, 0).value;
 
-    Estimate estimate = runs_estimate(metric, runs, false, NULL, confidence);
+    /* The interval is costly, and the cell has that of all runs. */
     g_autoptr(PooledTimes) pool = times_pool(times_of_row(samples, row, metric), runs);
-    pooled_times_estimate(pool, percentile_level(measure_find(metric)), confidence, &estimate);
+    Estimate estimate = samples_named(samples, row.variant, row.point, metric);
+    if (estimate.count != runs->len || isnan(estimate.low)) {
+        estimate = runs_estimate(metric, runs, false, NULL, SAMPLES_CONFIDENCE);
+        pooled_times_estimate(pool, percentile_level(measure_find(metric)), SAMPLES_CONFIDENCE, &estimate);
+    }
 
-    g_autofree double *contributions = pooled_times_contributions(pool, &estimate, confidence);
+    g_autofree double *contributions = pooled_times_contributions(pool, &estimate, SAMPLES_CONFIDENCE);
     for (guint i = 0; i < runs->len; i++)
         g_array_index(runs, Sample, i).value = contributions[i];
     return estimate.value;
@@ -109,8 +113,8 @@ Paired percentile_subtract(const Samples *samples, RowPair rows, const char *met
 
     g_autoptr(GArray) own = g_array_copy(runs);
     g_autoptr(GArray) other = g_array_copy(base);
-    double own_time = linearize(samples, rows.other, metric, own, confidence);
-    double other_time = linearize(samples, rows.base, metric, other, confidence);
+    double own_time = linearize(samples, rows.other, metric, own);
+    double other_time = linearize(samples, rows.base, metric, other);
     Paired paired = row_pair_subtract(samples, rows, metric, own, other, false);
     paired.difference.value = own_time - other_time;
 
