@@ -31,9 +31,7 @@ const Ini *case_lines(const Layers *layers, const char *name)
 
 const char *case_label(const Layers *layers, const char *name)
 {
-    const Section *section = case_section(layers, name);
-    const Entry *label = section ? section_entry(section, "label") : NULL;
-    return label ? label->value : name;
+    return written_value_or(case_section(layers, name), "label", name);
 }
 
 bool any_layer_sets(const GPtrArray *layers, const char *title, const char *key)

@@ -8,11 +8,6 @@
 
 /* ---- one key ---- */
 
-static const Entry *entry_at(const Section *section, guint i)
-{
-    return &g_array_index(section->entries, Entry, i);
-}
-
 static bool is_written(const Section *section, const char *key)
 {
     const Entry *entry = section ? section_entry(section, key) : NULL;

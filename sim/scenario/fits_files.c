@@ -205,8 +205,7 @@ static void note_delays(const Making *making, const OverlayFile *file)
 
 static void note_stakes(const Making *making, const OverlayFile *file)
 {
-    const Section *overlay = ini_section(making->setting, section_kind("overlay"), NULL);
-    if (file->details.has_stakes && !section_entry(overlay, "weights"))
+    if (file->details.has_stakes && !ini_entry(making->setting, "overlay", NULL, "weights"))
         file_note(file->path, "the stakes of the nodes are used only with 'weights = FILE' in [overlay]", "");
 }
 

@@ -22,8 +22,7 @@ static const Param *param_of(const Section *section, const char *key, const Scen
 {
     const Variant *network = section->type->params == network_params ? scenario->latency.variant : NULL;
     const Param *of_network = network ? params_find(network->params, key) : NULL;
-    Vocabulary words = section_vocabulary(section);
-    const Param *param = vocabulary_find(&words, key);
+    const Param *param = section_param(section, key);
     return of_network && param && param->type == PARAM_TEXT ? of_network : param;
 }
 

@@ -83,10 +83,27 @@ Entry *section_entry(const Section *section, const char *key)
     return NULL;
 }
 
-const char *written_value(const Section *section, const char *key)
+const Entry *ini_entry(const Ini *text, const char *kind, const char *name, const char *key)
+{
+    const Section *section = ini_section(text, section_kind(kind), name);
+    return section ? section_entry(section, key) : NULL;
+}
+
+const char *written_value_or(const Section *section, const char *key, const char *fallback)
 {
     const Entry *entry = section ? section_entry(section, key) : NULL;
-    return entry ? entry->value : NULL;
+    return entry ? entry->value : fallback;
+}
+
+const char *written_value(const Section *section, const char *key)
+{
+    return written_value_or(section, key, NULL);
+}
+
+const Param *section_param(const Section *section, const char *key)
+{
+    Vocabulary words = section_vocabulary(section);
+    return vocabulary_find(&words, key);
 }
 
 bool ini_has_kind(const Ini *text, const char *kind)

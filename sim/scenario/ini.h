@@ -61,9 +61,19 @@ Section *ini_add(Ini *text, const Section *section);
 Section *ini_section(const Ini *text, const SectionKind *type, const char *name);
 Entry *section_entry(const Section *section, const char *key);
 Vocabulary section_vocabulary(const Section *section);
+const Param *section_param(const Section *section, const char *key); /* NULL: the section cannot have this key */
+
+static inline const Entry *entry_at(const Section *section, guint i)
+{
+    return &g_array_index(section->entries, Entry, i);
+}
+
+/* Returns a line of [kind name]; NULL if there is none. */
+const Entry *ini_entry(const Ini *text, const char *kind, const char *name, const char *key);
 
 /* Returns the value of a key; NULL if it is not written, or `section` is NULL. */
 const char *written_value(const Section *section, const char *key);
+const char *written_value_or(const Section *section, const char *key, const char *fallback);
 
 /* True if there is a section of this kind, such as "failure", with any name. */
 bool ini_has_kind(const Ini *text, const char *kind);

@@ -6,6 +6,5 @@
 const char *plan_variant_label(const Plan *plan, uint32_t variant)
 {
     const Section *section = ini_section(plan->layers->file, section_kind("variant"), plan->variants[variant]);
-    const Entry *label = section ? section_entry(section, "label") : NULL;
-    return label ? label->value : plan->variants[variant];
+    return written_value_or(section, "label", plan->variants[variant]);
 }

@@ -115,7 +115,7 @@ static bool has_added_runs(sqlite3 *db, const char *text)
     Faults *faults = faults_new("");
     g_autoptr(Ini) file = ini_parse(text, strlen(text), faults);
     faults_free(faults);
-    const Entry *replications = file ? sections_find(file, "scenario", NULL, "replications") : NULL;
+    const Entry *replications = file ? ini_entry(file, "scenario", NULL, "replications") : NULL;
     if (!replications)
         return true;
 

@@ -66,7 +66,7 @@ static Edited *edited_with(const Contender *contender, const Ini *keys, const In
 {
     const Question *question = contender->question;
     g_autoptr(GArray) edits = g_array_new(FALSE, FALSE, sizeof(Edit));
-    const Entry *warmup = sections_find(question->common, "scenario", NULL, "warmup");
+    const Entry *warmup = ini_entry(question->common, "scenario", NULL, "warmup");
     if (warmup && question->warmup_added)
         g_array_append_val(edits, ((Edit){ .section = "scenario", .key = "warmup", .value = warmup->value }));
     if (scale_needs_node_rows(contender->scale))
@@ -109,7 +109,7 @@ static Ini *own_keys(const Contender *contender, const Ini *setting)
         const Section *section = setting->sections->pdata[i];
         for (guint k = 0; k < section->entries->len; k++) {
             const Entry *entry = &g_array_index(section->entries, Entry, k);
-            const Entry *common = sections_find(contender->question->common, section->kind, section->name, entry->key);
+            const Entry *common = ini_entry(contender->question->common, section->kind, section->name, entry->key);
             bool of_runs = settings_change_runs(section->kind, entry->key);
             bool of_search = strcmp(section->kind, "record") == 0 && strcmp(entry->key, "nodes") == 0;
             if (of_runs && !of_search && (!common || strcmp(common->value, entry->value) != 0))

@@ -47,9 +47,6 @@ bool question_is_open(const char *path, const char *const *overrides);
 /* Sets a key, and adds its section if this is missing.  Copies the texts.  `name` may be NULL. */
 void sections_set(Ini *sections, const char *kind, const char *name, const char *key, const char *value);
 
-/* Returns the entry of a key; NULL if it or its section is missing. */
-const Entry *sections_find(const Ini *sections, const char *kind, const char *name, const char *key);
-
 /* Describes the move of a scenario to another directory. */
 typedef struct {
     const Plan *plan;      /* has read the input files */

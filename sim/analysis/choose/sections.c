@@ -26,12 +26,6 @@ void sections_set(Ini *sections, const char *kind, const char *name, const char 
         g_array_append_val(section->entries, entry);
 }
 
-const Entry *sections_find(const Ini *sections, const char *kind, const char *name, const char *key)
-{
-    const Section *section = ini_section(sections, section_kind(kind), name);
-    return section ? section_entry(section, key) : NULL;
-}
-
 /* Returns the absolute path if the text names an input file of the plan; else NULL.  Free it. */
 static char *input_named(const Plan *plan, const char *text)
 {

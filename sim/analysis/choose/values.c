@@ -149,8 +149,8 @@ static bool can_split(const Question *question, guint workload)
 {
     const Part *part = question->base->scenarios[0]->workloads->pdata[workload];
     return params_find(part->variant->params, "packets") &&
-           !sections_find(question->common, "workload", part->name, "packets") &&
-           !sections_find(question->common, "workload", part->name, "packet-groups");
+           !ini_entry(question->common, "workload", part->name, "packets") &&
+           !ini_entry(question->common, "workload", part->name, "packet-groups");
 }
 
 static bool needs_connection(const QuestionScale *scale, double bytes)
@@ -213,7 +213,7 @@ static bool publishes_to_one_group(const Question *question, const Scenario *sce
     const Group *group = scenario->groups->pdata[0];
     for (guint w = 0; w < scenario->workloads->len; w++) {
         const Part *workload = scenario->workloads->pdata[w];
-        const Entry *target = sections_find(question->common, "workload", workload->name, "group");
+        const Entry *target = ini_entry(question->common, "workload", workload->name, "group");
         if (!target || strcmp(target->value, group->name) != 0)
             return false;
     }
@@ -279,7 +279,7 @@ static void key_set(Ini *keys, const Question *question, const char *path, const
     const char *name = NULL;
     if (strcmp(path, GROUP_OVERLAY_KEY) == 0)
         name = ((const Group *)question->base->scenarios[0]->groups->pdata[0])->name;
-    if (!sections_find(question->common, section, name, dot + 1))
+    if (!ini_entry(question->common, section, name, dot + 1))
         sections_set(keys, section, name, dot + 1, value);
 }
 

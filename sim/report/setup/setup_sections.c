@@ -33,17 +33,10 @@ static void G_GNUC_PRINTF(2, 3) add_clause(GPtrArray *clauses, const char *forma
     g_ptr_array_add(clauses, g_strdup(clause->str));
 }
 
-/* Returns NULL if the key is swept. */
-static const char *value_or(const Section *section, const char *key, const char *fallback)
-{
-    const Entry *entry = section_entry(section, key);
-    return entry ? entry->value : fallback;
-}
-
 static void add_place(GPtrArray *clauses, const Section *process)
 {
-    const char *count = value_or(process, "count", "1");
-    const char *nodes = value_or(process, "node", "0");
+    const char *count = written_value_or(process, "count", "1");
+    const char *nodes = written_value_or(process, "node", "0");
     g_autoptr(GString) place = g_string_new("");
     if (count && !g_str_equal(count, "1"))
         g_string_printf(place, "(%s processes) ", count);
@@ -56,11 +49,11 @@ static void add_process(GPtrArray *clauses, const Section *process)
 {
     add_place(clauses, process);
 
-    g_autofree char *start = value_words(value_or(process, "start", NULL));
+    g_autofree char *start = value_words(written_value(process, "start"));
     if (start)
         add_clause(clauses, "starts at %s", start);
 
-    const char *restart = value_or(process, "restart", NULL);
+    const char *restart = written_value(process, "restart");
     g_autofree char *delay = NULL;
     g_autofree char *function = restart ? parse_call(restart, &delay) : NULL;
     g_autofree char *after = value_words(g_strcmp0(function, "after") == 0 ? delay : restart);
@@ -105,7 +98,7 @@ static void add_other_keys(GPtrArray *clauses, const Description *setup, guint v
         const Entry *entry = &g_array_index(own->entries, Entry, i);
         if (!entry->value || entry->layer == LAYER_SUPPLIED || g_hash_table_contains(told, entry->key))
             continue;
-        if (is_described && value_or(merged, entry->key, NULL))
+        if (is_described && written_value(merged, entry->key))
             continue;
         if (variant_ignores(setup->samples, variant, own->title, entry->key))
             continue;
@@ -118,7 +111,7 @@ static void add_other_keys(GPtrArray *clauses, const Description *setup, guint v
 
 static bool has_several_processes(const Ini *settings, const Section *section)
 {
-    const char *list = value_or(section, "processes", NULL);
+    const char *list = written_value(section, "processes");
     g_auto(GStrv) names = parse_list(list ? list : "");
     if (g_strv_length(names) != 1)
         return *names != NULL;
@@ -131,7 +124,7 @@ static bool has_several_processes(const Ini *settings, const Section *section)
 
     g_autofree char *title = g_strconcat("process ", base, NULL);
     const Section *process = settings_section(settings, title);
-    return process && g_strcmp0(value_or(process, "count", "1"), "1") != 0;
+    return process && g_strcmp0(written_value_or(process, "count", "1"), "1") != 0;
 }
 
 /* The array is empty if the variant lacks the section. */

@@ -91,8 +91,7 @@ static Presence presence_in(const Ini *settings, const char *path)
         return KEY_IS_ABSENT;
 
     /* The conditions of a plug-in that is not loaded are unknown. */
-    Vocabulary words = section_vocabulary(section);
-    const Param *param = vocabulary_find(&words, dot + 1);
+    const Param *param = section_param(section, dot + 1);
     bool is_conditional = !param || key_condition(param, 0) || key_is(param, KEY_MATTERS_IF);
     return is_conditional ? KEY_IS_CONDITIONAL : KEY_ALWAYS_APPLIES;
 }

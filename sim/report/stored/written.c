@@ -23,8 +23,7 @@ const char *written_or_default(const Section *section, const char *key)
     if (text || !section || !section->type)
         return text ? text : "";
 
-    Vocabulary words = section_vocabulary(section);
-    const Param *param = vocabulary_find(&words, key);
+    const Param *param = section_param(section, key);
     return param && param->fallback ? param->fallback : "";
 }
 

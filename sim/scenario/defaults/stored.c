@@ -263,8 +263,7 @@ char *plan_fallbacks_json(const Plan *plan)
 
 static void key_rename(Section *section, const char *then, const char *now)
 {
-    Vocabulary words = section_vocabulary(section);
-    if (!section_entry(section, then) || vocabulary_find(&words, then))
+    if (!section_entry(section, then) || section_param(section, then))
         return;
 
     /* The former name won over the present one. */

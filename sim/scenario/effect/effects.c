@@ -404,8 +404,7 @@ void effects_check_plan(const Plan *plan, const GPtrArray *settings, Faults *fau
     g_autoptr(GPtrArray) all = find_all(plan->scenarios, settings, plan->point_count > 1, faults_warnings(faults));
 
     /* A question for `choose` is checked with a protocol that only stands in. */
-    const Section *protocol = ini_section(settings->pdata[0], section_kind("protocol"), NULL);
-    const Entry *kind = protocol ? section_entry(protocol, "kind") : NULL;
+    const Entry *kind = ini_entry(settings->pdata[0], "protocol", NULL, "kind");
     bool has_own_protocol = !kind || kind->layer != LAYER_SET;
 
     for (guint i = 0; i < all->len; i++) {

@@ -8,12 +8,6 @@
 
 #define SETTLED (60 * SIM_S) /* a stream that starts so late needs no settling time */
 
-static const Entry *entry_of(const Ini *setting, const char *section, const char *key)
-{
-    const Section *found = ini_section(setting, section_kind(section), NULL);
-    return found ? section_entry(found, key) : NULL;
-}
-
 /* ---- the settling time ---- */
 
 static bool forms_structure(const Scenario *scenario)
@@ -37,7 +31,7 @@ static bool publishes_early(const Scenario *scenario)
 
 static bool needs_settling(const Scenario *scenario, const Ini *setting)
 {
-    if (!scenario->settle_obstacle || entry_of(setting, "scenario", "settle"))
+    if (!scenario->settle_obstacle || ini_entry(setting, "scenario", NULL, "settle"))
         return false;
 
     Subject subject;

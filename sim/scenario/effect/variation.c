@@ -9,6 +9,7 @@
 #include "registry/plugins.h"
 #include "scenario/advice.h"
 #include "scenario/defaults/defaults.h"
+#include "scenario/defaults/supply.h"
 #include "scenario/effect/effects.h"
 #include "scenario/layers.h"
 #include "scenario/node_names.h"
@@ -405,9 +406,7 @@ static Ini *setting_of(const Plan *plan, uint32_t variant, uint32_t point)
     Ini *setting = layers_merge(plan->layers, variant, plan->points[point].values, faults);
     faults_free(faults);
 
-    Section absent = ini_describe(setting, "scenario", NULL, 1);
-    if (!ini_section(setting, absent.type, NULL))
-        ini_add(setting, &absent);
+    (void)ini_add_implied(setting);
     return setting;
 }
 

@@ -59,12 +59,11 @@ char *variation_scaled(const Param *param, const char *text, double factor, bool
 static char *preset_value(const Section *section, const char *key)
 {
     const Variant *kind = section_vocabulary(section).variant;
-    const Entry *chosen = section_entry(section, "preset");
     const Param *preset = kind ? params_find(kind->params, "preset") : NULL;
     if (!preset)
         return NULL;
 
-    const char *name = chosen ? chosen->value : preset->fallback;
+    const char *name = written_value_or(section, "preset", preset->fallback);
 
     char *found = NULL;
     for (const Preset *row = presets_of(kind->params); row && row->name; row++) {

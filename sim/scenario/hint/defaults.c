@@ -24,19 +24,13 @@
 /* Returns a note about one section, or NULL.  Free it. */
 typedef char *NoteOfPart(const Scenario *scenario, const Ini *setting, const Part *part);
 
-static bool is_written(const Ini *setting, const char *type, const char *name, const char *key)
-{
-    const Section *section = ini_section(setting, section_kind(type), name);
-    return section && section_entry(section, key);
-}
-
 static char *short_workload_note(const Scenario *scenario, const Ini *setting, const Part *workload)
 {
     PublishSchedule schedule;
     if (scenario->settings.duration < 0 || scenario_supplied(scenario, "workload", workload->name, "publications") ||
         !publish_schedule(workload->variant, workload->config, &schedule) ||
-        is_written(setting, "workload", workload->name, "publications") ||
-        is_written(setting, "workload", workload->name, "duration"))
+        ini_entry(setting, "workload", workload->name, "publications") ||
+        ini_entry(setting, "workload", workload->name, "duration"))
         return NULL;
 
     double run = (double)scenario->settings.duration;
@@ -64,8 +58,8 @@ static char *one_piece_note(const Scenario *scenario, const Ini *setting, const 
 {
     PublishLoad load;
     if (!publish_load(workload->variant, workload->config, 0, &load) || !load.publications ||
-        is_written(setting, "workload", workload->name, "packets") ||
-        is_written(setting, "workload", workload->name, "packet-groups") || !scenario->protocol.variant ||
+        ini_entry(setting, "workload", workload->name, "packets") ||
+        ini_entry(setting, "workload", workload->name, "packet-groups") || !scenario->protocol.variant ||
         part_has_trait(scenario, &scenario->protocol, TRAIT_SOURCE_SENDS_ALL))
         return NULL;
 
@@ -107,7 +101,7 @@ static char *head_of_line_note(const Scenario *scenario, const Ini *setting, con
 {
     Subject subject = { .scenario = scenario, .part = failure };
     double delay = random_delay(scenario, failure);
-    if (delay == 0 || is_written(setting, "network", NULL, "reorder") ||
+    if (delay == 0 || ini_entry(setting, "network", NULL, "reorder") ||
         !condition_holds(&subject, "protocol.over = datagram"))
         return NULL;
 

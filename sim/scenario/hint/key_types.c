@@ -29,8 +29,7 @@ static const Param *find_param(const Draft *draft, const KeyPath *path)
         if (!section)
             continue;
 
-        Vocabulary words = section_vocabulary(section);
-        const Param *param = vocabulary_find(&words, path->key);
+        const Param *param = section_param(section, path->key);
         if (param)
             return param;
     }
@@ -44,8 +43,7 @@ static bool variant_accepts(const Draft *draft, Ini *setting, const KeyPath *pat
     if (!entry || entry->layer != LAYER_SET)
         return false;
 
-    Vocabulary words = section_vocabulary(section);
-    if (!vocabulary_find(&words, path->key))
+    if (!section_param(section, path->key))
         return false;
 
     g_autoptr(Faults) faults = faults_new("");

@@ -38,11 +38,6 @@ typedef struct {
     uint32_t replications; /* for Joined */
 } Join;
 
-static inline const Entry *entry_at(const Section *section, guint i)
-{
-    return &g_array_index(section->entries, Entry, i);
-}
-
 /* True for a key that decides which other keys its section has. */
 static inline bool join_is_kind(const Entry *entry)
 {

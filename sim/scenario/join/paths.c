@@ -129,8 +129,7 @@ char *join_moved_entry(PathMove move, const Section *section, const Entry *entry
     if (!section->type->affects_runs || g_str_equal(move.from, move.to))
         return NULL;
 
-    Vocabulary words = section_vocabulary(section);
-    return moved_value(&(Move){ move, .is_in_list = false }, vocabulary_find(&words, entry->key), entry->value);
+    return moved_value(&(Move){ move, .is_in_list = false }, section_param(section, entry->key), entry->value);
 }
 
 const Param *join_axis_param(const Layers *layers, guint axis)

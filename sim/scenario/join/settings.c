@@ -63,25 +63,19 @@ static const Section *section_in(const JoinVariant *variant, const Section *sect
     return ini_section(variant->setting, section->type, section->name);
 }
 
-static const Param *param_in(const Section *section, const char *key)
-{
-    Vocabulary words = section_vocabulary(section);
-    return vocabulary_find(&words, key);
-}
-
 /* Keys of different kinds may only share a name.  Written once, such a key would be dropped where it does not fit. */
 static bool is_same_everywhere(const Join *join, const Section *shared, const Entry *entry)
 {
     const JoinVariant *first = &join->variants[0];
-    const Param *param = param_in(section_in(first, shared), entry->key);
-    if (!param || !param_in(shared, entry->key))
+    const Param *param = section_param(section_in(first, shared), entry->key);
+    if (!param || !section_param(shared, entry->key))
         return false;
 
     g_autofree char *value = join_usual_value(join, first->file, section_in(first, shared), entry);
     for (guint v = 1; v < join->variant_count; v++) {
         const Section *section = section_in(&join->variants[v], shared);
         const Entry *other = section_entry(section, entry->key);
-        if (!other || param_in(section, entry->key) != param)
+        if (!other || section_param(section, entry->key) != param)
             return false;
 
         g_autofree char *other_value = join_usual_value(join, join->variants[v].file, section, other);

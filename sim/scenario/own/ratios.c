@@ -42,12 +42,6 @@ static const DeclaredRatio *declared_find(const char *name, size_t length)
     return NULL;
 }
 
-static const char *text_of(const Section *section, const char *key)
-{
-    const Entry *entry = section_entry(section, key);
-    return entry ? entry->value : "";
-}
-
 /* True if `per` means the simulated time.  A user's metric named "second" takes precedence. */
 static bool is_second(const char *per)
 {
@@ -88,7 +82,7 @@ static const char *unit_of(const char *of, const char *per)
 
 static void declare(const Section *section)
 {
-    const char *of = text_of(section, "of"), *per = text_of(section, "per");
+    const char *of = written_value_or(section, "of", ""), *per = written_value_or(section, "per", "");
     g_autofree char *label = g_strdelimit(g_strdup(section->name), "_-", ' ');
     g_autofree char *help = g_strdup_printf("%s %s %s", of, is_second(per) ? "per" : "divided by", per);
 
@@ -266,11 +260,11 @@ static const char *series_metrics_of(const Plan *plan)
     g_autoptr(GString) list = g_string_new("");
     for (guint i = 0; i < sections->len; i++) {
         const Section *section = sections->pdata[i];
-        if (strcmp(section->kind, "plot") != 0 || strcmp(text_of(section, "x"), "time") != 0)
+        if (strcmp(section->kind, "plot") != 0 || g_strcmp0(written_value(section, "x"), "time") != 0)
             continue;
 
         bool bars;
-        g_auto(GStrv) names = look_metrics(*text_of(section, "y") ? text_of(section, "y") : usual_series(plan), &bars);
+        g_auto(GStrv) names = look_metrics(written_value_or(section, "y", usual_series(plan)), &bars);
         for (char **name = names; *name; name++)
             if (!quantity_is_of_interruption(*name)) /* runs record these anyway */
                 g_string_append_printf(list, "%s%.*s", list->len ? "," : "", (int)strcspn(*name, "["), *name);
