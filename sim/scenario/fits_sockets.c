@@ -26,11 +26,10 @@ static void check_workload(const Making *making, const Part *workload)
     enum { BYTES_MOST = 65000 };                /* longest message that fits into a datagram */
     if (!workload->config) return;
     const Keys *keys = making_keys(making, "workload", workload->name);
-    const Param *size = params_find(workload->variant->params, "size");
+    const Distribution *size = part_field(workload, "size", PARAM_SIZE_LAW);
     refuse_key(making, keys, "packets", "1", "coded publications");
-    if (!size || size->type != PARAM_SIZE_LAW) return;
-    const Distribution *law = (const void *)((const char *)workload->config + size->offset);
-    if (law->kind == LAW_CONSTANT && law->a > BYTES_MOST) refuse(making, keys, "size", "messages of more than 65 kB");
+    if (size && size->kind == LAW_CONSTANT && size->a > BYTES_MOST)
+        refuse(making, keys, "size", "messages of more than 65 kB");
 }
 
 void fits_sockets(const Making *making)

@@ -18,10 +18,8 @@ const Group *scenario_group(const Scenario *scenario, const char *name)
 
 const Group *workload_group(const Scenario *scenario, const Part *workload)
 {
-    const Param *key = params_find(workload->variant->params, "group");
-    if (!key || key->type != PARAM_TEXT)
-        return NULL;
-    return scenario_group(scenario, G_STRUCT_MEMBER(char *, workload->config, key->offset));
+    char *const *name = part_field(workload, "group", PARAM_TEXT);
+    return name ? scenario_group(scenario, *name) : NULL;
 }
 
 GroupOverlay scenario_group_overlay(const Scenario *scenario)

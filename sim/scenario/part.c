@@ -20,6 +20,12 @@ static void config_free(const Variant *variant, void *config)
     g_free(config);
 }
 
+const void *part_field(const Part *part, const char *key, ParamType type)
+{
+    const Param *param = part->config ? params_find(part->variant->params, key) : NULL;
+    return param && param->type == type ? G_STRUCT_MEMBER_P(part->config, param->offset) : NULL;
+}
+
 static void made_free(gpointer data)
 {
     Part *made = data;

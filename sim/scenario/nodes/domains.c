@@ -8,13 +8,12 @@
 
 const char *failure_domains_text(const Part *failure)
 {
-    const Param *param = failure->config ? params_find(failure->variant->params, DOMAINS_KEY) : NULL;
-    if (!param || registry_is_added(failure->variant))
+    char *const *text = part_field(failure, DOMAINS_KEY, PARAM_TEXT);
+    if (!text || registry_is_added(failure->variant))
         return NULL;
 
-    const char *text = G_STRUCT_MEMBER(const char *, failure->config, param->offset);
     g_auto(DomainRule) rule;
-    return domain_rule_parse(text, &rule) && rule.kind != DOMAINS_OFF ? text : NULL;
+    return domain_rule_parse(*text, &rule) && rule.kind != DOMAINS_OFF ? *text : NULL;
 }
 
 static void assign_sites(Domains *domains, uint32_t nodes, DomainSites sites)

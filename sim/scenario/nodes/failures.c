@@ -132,12 +132,6 @@ static void check_domain_rule(const Scenario *scenario, const Keys *keys, const 
                    scenario->nodes);
 }
 
-static const void *field_of(const Part *failure, const char *key, ParamType type)
-{
-    const Param *param = params_find(failure->variant->params, key);
-    return param && param->type == type ? G_STRUCT_MEMBER_P(failure->config, param->offset) : NULL;
-}
-
 /* Counts the domains that have one of the nodes; NULL stands for all nodes. */
 static uint32_t domains_among(const Domains *domains, const GArray *nodes)
 {
@@ -157,12 +151,12 @@ static uint32_t domains_among(const Domains *domains, const GArray *nodes)
 
 static void note_domain_count(const Scenario *scenario, const Keys *keys, const Part *failure)
 {
-    const uint32_t *count = field_of(failure, "count", PARAM_COUNT);
+    const uint32_t *count = part_field(failure, "count", PARAM_COUNT);
     g_autoptr(Domains) domains = count && *count != PARAM_NO_COUNT ? domains_fixed(scenario, failure) : NULL;
     if (!domains)
         return;
 
-    const Nodes *nodes = field_of(failure, "nodes", PARAM_NODES);
+    const Nodes *nodes = part_field(failure, "nodes", PARAM_NODES);
     g_autoptr(GArray) candidates = nodes->kind == NODES_ABSENT ? NULL : nodes_fixed(scenario, nodes);
     uint32_t offered = domains_among(domains, candidates);
     g_autofree char *noun = domain_noun_for(domains->noun, offered);
@@ -178,7 +172,7 @@ void fits_failure_selectors(const Making *making, const Part *failure)
     const Scenario *scenario = making->scenario;
     const Keys *keys = making_keys(making, "failure", failure->name);
     const GArray *links = link_cut_set_links(failure->variant, failure->config);
-    const Nodes *nodes = field_of(failure, "nodes", PARAM_NODES);
+    const Nodes *nodes = part_field(failure, "nodes", PARAM_NODES);
     if (nodes)
         check_places(scenario, keys, "nodes", nodes);
     for (guint i = 0; links && i < links->len; i++)

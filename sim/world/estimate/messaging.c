@@ -58,11 +58,11 @@ static double least_duration(const Part *part, const char *key, double unknown)
     if (registry_is_added(part->variant))
         return unknown;
 
-    const Distribution *law = model_part_field(part, key, PARAM_DURATION_LAW);
+    const Distribution *law = part_field(part, key, PARAM_DURATION_LAW);
     if (law && (law->kind == LAW_CONSTANT || law->kind == LAW_UNIFORM))
         return law->a;
 
-    const SimTime *constant = model_part_field(part, key, PARAM_DURATION);
+    const SimTime *constant = part_field(part, key, PARAM_DURATION);
     return constant ? (double)*constant : unknown;
 }
 

@@ -12,15 +12,9 @@ bool model_part_is(const Part *part, const char *kind)
     return strcmp(part->variant->name, kind) == 0;
 }
 
-const void *model_part_field(const Part *part, const char *key, ParamType type)
-{
-    const Param *param = params_find(part->variant->params, key);
-    return param && param->type == type ? (const char *)part->config + param->offset : NULL;
-}
-
 const char *model_part_text(const Part *part, const char *key)
 {
-    const char *const *text = model_part_field(part, key, PARAM_TEXT);
+    const char *const *text = part_field(part, key, PARAM_TEXT);
     return text && *text ? *text : "";
 }
 
@@ -72,7 +66,7 @@ const Part *model_index_service(const ModelIndex *index, const char *name)
 /* The node of the processes `first` to `last` of a section; NODE_NONE if they have several, or random ones. */
 static NodeId only_node(const Part *process, uint32_t first, uint32_t last)
 {
-    const Nodes *nodes = model_part_field(process, "node", PARAM_NODES);
+    const Nodes *nodes = part_field(process, "node", PARAM_NODES);
     if (!nodes || nodes->kind != NODES_LISTED || nodes->count != 1)
         return NODE_NONE;
 
@@ -82,7 +76,7 @@ static NodeId only_node(const Part *process, uint32_t first, uint32_t last)
 
 static void widen_bounds(Processes *all, const Part *process, NodeId only)
 {
-    const Nodes *nodes = model_part_field(process, "node", PARAM_NODES);
+    const Nodes *nodes = part_field(process, "node", PARAM_NODES);
     if (only != NODE_NONE) {
         all->lowest = MIN(all->lowest, only);
         all->highest = MAX(all->highest, only);

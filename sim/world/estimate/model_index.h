@@ -30,5 +30,4 @@ typedef struct {
 Processes model_index_processes(const ModelIndex *index, const Part *part, const char *key);
 
 bool model_part_is(const Part *part, const char *kind);
-const void *model_part_field(const Part *part, const char *key, ParamType type); /* NULL if it has no such key */
 const char *model_part_text(const Part *part, const char *key); /* "" if the key is missing or not set */
