@@ -45,14 +45,6 @@ static const Distribution *upload_of_set(const NodeSets *sets, uint32_t set)
     return sets_link_value(sets, UINT64_C(1) << set, LINK_FIELD(upload));
 }
 
-static bool is_listed(const Nodes *nodes, NodeId node)
-{
-    for (uint32_t i = 0; i < nodes->count; i++)
-        if (nodes->ranges[i].first <= node && node <= nodes->ranges[i].last)
-            return true;
-    return false;
-}
-
 /* Divides the share of one node among the origins, in their order of precedence. */
 static void add_node(Mixture *mixture, const Scenario *scenario, const double *set_shares, NodeId node, double share)
 {
@@ -61,7 +53,7 @@ static void add_node(Mixture *mixture, const Scenario *scenario, const double *s
         if (!upload_of_set(scenario->sets, s))
             continue;
 
-        double probability = members->kind == NODES_LISTED ? is_listed(members, node) : set_shares[s];
+        double probability = members->kind == NODES_LISTED ? nodes_contain(members, node) : set_shares[s];
         mixture->of_set[s] += share * probability;
         share *= 1 - probability;
     }

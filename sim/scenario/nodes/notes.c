@@ -35,11 +35,9 @@ static void note_small_count(const Making *making, const char *kind, const char 
 
 const Nodes *nodes_meant(const Scenario *scenario, const Nodes *nodes, const NodeSet **set)
 {
-    for (guint i = 0; nodes->kind == NODES_MEMBERS && i < scenario->groups->len; i++) {
-        const Group *group = scenario->groups->pdata[i];
-        if (strcmp(group->name, nodes->group) == 0)
-            nodes = &group->members;
-    }
+    const Group *group = nodes->kind == NODES_MEMBERS ? scenario_group(scenario, nodes->group) : NULL;
+    if (group)
+        nodes = &group->members;
 
     int index = scenario->sets && nodes->kind == NODES_SET ? node_set_index(scenario->sets, nodes->group) : -1;
     if (index < 0 || (uint32_t)index == scenario->sets->count)
