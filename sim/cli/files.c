@@ -79,11 +79,10 @@ static void add_once(GPtrArray *files, const char *path)
 /* Adds the scenario files that have made these results, and appends the options for their plug-ins. */
 static void add_files_of_results(GPtrArray *files, const char *results, GString *options)
 {
-    sqlite3 *db = database_read(results, NULL);
+    g_autoptr(sqlite3) db = database_read(results, NULL);
     g_auto(GStrv) several = db ? joined_paths(db) : NULL;
     g_autofree char *path = db ? database_meta(db, "path") : NULL;
     g_autofree char *plugins = plugin_options_here(db);
-    sqlite3_close(db);
     if (!strstr(options->str, plugins))
         g_string_append(options, plugins);
 

@@ -13,9 +13,8 @@
 
 uint32_t stored_replications(const char *results, const Plan *plan)
 {
-    sqlite3 *db = database_read(results, NULL);
+    g_autoptr(sqlite3) db = database_read(results, NULL);
     uint32_t count = db && !update_is_needed(db, plan) ? affordable_replications(db, plan) : 0;
-    sqlite3_close(db);
     sql_forget(); /* whoever reads the runs reports what is wrong with them */
     return count;
 }
@@ -26,12 +25,11 @@ char *stored_unchosen_runs(const char *results)
     static const char sql[] = "SELECT total(chosen.value) FROM meta AS chosen, meta AS planned "
                               "WHERE chosen.key = '" META_AUTO_REPLICATIONS "' AND planned.key = '" META_PLANNED "' "
                               "AND planned.value LIKE '% ' || chosen.value";
-    sqlite3 *db = database_read(results, NULL);
+    g_autoptr(sqlite3) db = database_read(results, NULL);
     int64_t count = 0;
     bool is_chosen = db && database_number(db, results, sql, &count, NULL) && count > 0 && count <= UINT32_MAX;
     char *ids = is_chosen ? inventory_runs_outside(db, 0, (uint32_t)count - 1, NULL) : NULL;
 
-    sqlite3_close(db);
     sql_forget();
     return ids;
 }
@@ -50,17 +48,13 @@ Samples *stored_samples(const char *results, GError **error)
 /* The user or an earlier release can have stored a metric that nothing declares. */
 static bool is_stored_metric(const char *results, const char *name)
 {
-    sqlite3 *db = database_read(results, NULL);
+    g_autoptr(sqlite3) db = database_read(results, NULL);
     if (!db)
         return false;
 
-    sqlite3_stmt *row = sql_prepare(db, "SELECT 1 FROM metric WHERE instr(name || '[', ? || '[') = 1");
+    g_autoptr(sqlite3_stmt) row = sql_prepare(db, "SELECT 1 FROM metric WHERE instr(name || '[', ? || '[') = 1");
     sqlite3_bind_text(row, 1, name, -1, SQLITE_STATIC);
-    bool is_stored = sql_next(row);
-
-    sqlite3_finalize(row);
-    sqlite3_close(db);
-    return is_stored;
+    return sql_next(row);
 }
 
 bool stored_check_metrics(const char *results, const Plan *plan, char *const *lists, GError **error)

@@ -28,7 +28,7 @@ enum { PATH, HASH, VERSION, SCENARIO, OVERRIDES, INPUTS, FACTS };
 static char **origin_read(const char *source, GError **error)
 {
     static const char *const keys[] = { "", "hash", "version", "scenario", "overrides", "inputs" };
-    sqlite3 *db = database_read(source, error);
+    g_autoptr(sqlite3) db = database_read(source, error);
     if (!db) return NULL;
     g_auto(GStrv) origin = g_new0(char *, FACTS + 1);
     int known = HASH;
@@ -42,7 +42,6 @@ static char **origin_read(const char *source, GError **error)
     }
     g_autofree char *scenario = database_meta(db, "path");
     if (scenario && known == FACTS) outputs_protect_scenario(scenario, origin[INPUTS]);
-    sqlite3_close(db);
     if (known >= INPUTS) return g_steal_pointer(&origin);
     return error_set(error, SIM_ERROR_RESULT, "%s: damaged: rows missing in table meta", origin[PATH]), NULL;
 }
@@ -130,7 +129,7 @@ static bool copy_paths(sqlite3 *db, sqlite3 *source, const char *target, GError 
 /* Copies the runs of the database `file`.  The data for figures is copied only from the first database. */
 static bool copy(sqlite3 *db, const char *file, const char *target, bool first, Inventory *planned, GError **error)
 {
-    sqlite3 *source = database_read(file, error);
+    g_autoptr(sqlite3) source = database_read(file, error);
     if (!source) return false;
     g_autofree char *details = database_meta(source, "details");
     bool all = first || g_strcmp0(details, "figures") != 0;
@@ -143,9 +142,7 @@ static bool copy(sqlite3 *db, const char *file, const char *target, bool first, 
             ok = upgrade_copy(source, file, db, target, *table, error);
     }
     ok = ok && (!first || copy_paths(db, source, target, error));
-    ok = ok && join_meta(db, source, target, planned, error);
-    sqlite3_close(source);
-    return ok;
+    return ok && join_meta(db, source, target, planned, error);
 }
 
 static bool fill(sqlite3 *db, const char *const *sources, const char *target, GError **error)
@@ -171,20 +168,18 @@ static bool fill(sqlite3 *db, const char *const *sources, const char *target, GE
 /* Returns a checksum of the settings and the runs of merged results; NULL for other files.  Free it. */
 static char *merged_identity(const char *path)
 {
-    sqlite3 *db = database_read(path, NULL);
+    g_autoptr(sqlite3) db = database_read(path, NULL);
     if (!db) return NULL;
 
     g_autofree char *merged = database_meta(db, META_MERGED);
     g_autoptr(GChecksum) sum = g_checksum_new(G_CHECKSUM_SHA256);
     const char *query = "SELECT key || value FROM meta WHERE key IN ('hash', 'version', 'inputs', 'scenario') "
                         "UNION SELECT printf('%d %s %d', id, status, events) FROM run ORDER BY 1";
-    sqlite3_stmt *row = merged ? sql_prepare(db, query) : NULL;
+    g_autoptr(sqlite3_stmt) row = merged ? sql_prepare(db, query) : NULL;
     while (sql_next(row))
         if (sqlite3_column_text(row, 0)) g_checksum_update(sum, sqlite3_column_text(row, 0), -1);
-    sqlite3_finalize(row);
 
     bool is_read = sql_check(path, NULL);
-    sqlite3_close(db);
     return merged && is_read ? g_strdup(g_checksum_get_string(sum)) : NULL;
 }
 
@@ -240,7 +235,7 @@ bool merge_results(const char *const *sources, const char *directory, MergeFinis
 /* Returns how many replications the plan needs to cover all merged ones; 0 if the results are not merged. */
 static uint32_t merged_replications(const char *directory, const Plan *plan)
 {
-    sqlite3 *db = database_read(directory, NULL);
+    g_autoptr(sqlite3) db = database_read(directory, NULL);
     if (!db) return 0;
 
     g_autofree char *merged = database_meta(db, META_MERGED);
@@ -248,7 +243,6 @@ static uint32_t merged_replications(const char *directory, const Plan *plan)
     uint64_t end = 0;
     bool continues = merged && parse_count(merged, &end, NULL) &&
                      database_number(db, directory, "SELECT count(DISTINCT replication) FROM run", &stored, NULL);
-    sqlite3_close(db);
 
     /* Gaps are filled, unless the tasks were evidently numbered far apart. */
     uint64_t count = continues && end > plan->first_replication ? end - plan->first_replication : 0;

@@ -131,7 +131,7 @@ static bool has_added_runs(sqlite3 *db, const char *text)
 static EarlierAnswer earlier_answer(const char *directory)
 {
     EarlierAnswer earlier = { .added_runs = has(directory, RESULTS) };
-    sqlite3 *db = database_read(directory, NULL);
+    g_autoptr(sqlite3) db = database_read(directory, NULL);
     earlier.has_additions = db && additions_exist(db);
     earlier.has_results = db != NULL;
     g_autofree char *winner = db ? database_meta(db, FRONT_WINNER) : NULL;
@@ -141,7 +141,6 @@ static EarlierAnswer earlier_answer(const char *directory)
         earlier.added_runs = !earlier.text || has_added_runs(db, earlier.text);
     }
 
-    sqlite3_close(db);
     return earlier;
 }
 

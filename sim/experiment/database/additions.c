@@ -123,7 +123,7 @@ static sqlite3 *reference_open(void)
 GPtrArray *additions_find(sqlite3 *db)
 {
     GPtrArray *additions = g_ptr_array_new_with_free_func(addition_free);
-    sqlite3 *reference = reference_open();
+    g_autoptr(sqlite3) reference = reference_open();
     g_autoptr(sqlite3_stmt) row =
         sql_prepare(db, "SELECT lower(type), name, lower(tbl_name), sql FROM main.sqlite_master "
                         "WHERE name NOT GLOB 'sqlite_*'");
@@ -135,7 +135,6 @@ GPtrArray *additions_find(sqlite3 *db)
             add_columns(additions, db, reference, &object);
     }
 
-    sqlite3_close(reference);
     return additions;
 }
 

@@ -14,6 +14,7 @@
 #include <sqlite3.h>
 #include <stdbool.h>
 
+G_DEFINE_AUTOPTR_CLEANUP_FUNC(sqlite3, sqlite3_close)
 G_DEFINE_AUTOPTR_CLEANUP_FUNC(sqlite3_stmt, sqlite3_finalize)
 
 /* Returns NULL after a failure.  The functions below, and those of SQLite that bind values, accept NULL. */

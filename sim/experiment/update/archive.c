@@ -44,11 +44,9 @@ static void remove_copy(const Archive *archive)
 /* The copy of a database in WAL mode has that mode too, in which a read-only directory cannot be read. */
 static bool leave_wal_mode(const char *path, GError **error)
 {
-    sqlite3 *db = NULL;
+    g_autoptr(sqlite3) db = NULL;
     (void)database_open(path, "mode=rw", &db);
-    bool done = database_exec(db, path, "PRAGMA locking_mode = EXCLUSIVE; PRAGMA journal_mode = DELETE", error);
-    sqlite3_close(db);
-    return done;
+    return database_exec(db, path, "PRAGMA locking_mode = EXCLUSIVE; PRAGMA journal_mode = DELETE", error);
 }
 
 static char *tag_of(const char *version, const char *lineage, const char *fingerprints)
@@ -161,8 +159,8 @@ static bool twin_has_rows(sqlite3 *db, const char *name)
 /* True if the copy in `directory` has all rows of the new one, which has nothing but Banyan's tables. */
 static bool has_all_rows(const Archive *archive, const char *directory)
 {
-    sqlite3 *twin = archive_open(directory);
-    sqlite3 *db = twin ? archive_open(archive->unfinished) : NULL;
+    g_autoptr(sqlite3) twin = archive_open(directory);
+    g_autoptr(sqlite3) db = twin ? archive_open(archive->unfinished) : NULL;
     g_autofree char *file = database_path(directory);
     g_autofree char *uri = database_uri(file, "mode=ro&immutable=1");
     char *attach = sqlite3_mprintf("ATTACH %Q AS twin", uri);
@@ -172,8 +170,6 @@ static bool has_all_rows(const Archive *archive, const char *directory)
         has_all = twin_has_rows(db, *table);
 
     sqlite3_free(attach);
-    sqlite3_close(db);
-    sqlite3_close(twin);
     sql_forget();
     return has_all;
 }

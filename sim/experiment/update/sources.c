@@ -109,7 +109,7 @@ static bool has_incomplete_row(const Search *search, const char *directory)
 /* The checksum comes last, because it reads the whole file. */
 static void take_copy(Search *search, const char *directory)
 {
-    sqlite3 *db = has_incomplete_row(search, directory) ? archive_open(directory) : NULL;
+    g_autoptr(sqlite3) db = has_incomplete_row(search, directory) ? archive_open(directory) : NULL;
     g_auto(ReusableRuns) reusable = { 0 };
     if (db && reusable_find(&reusable, db, directory, search->plan, NULL)) {
         g_autoptr(GArray) runs = new_runs(search, reusable.runs);
@@ -117,7 +117,6 @@ static void take_copy(Search *search, const char *directory)
             add_source(search, db, directory, runs);
     }
 
-    sqlite3_close(db);
     sql_forget();
 }
 

@@ -236,16 +236,14 @@ static void print_comparison(const Comparison *comparison)
 /* Returns false if the earlier results cannot be read. */
 static bool compare_with(const char *directory, const Writer *writer, const Plan *plan)
 {
-    sqlite3 *then = output_results_are_intact(directory) ? database_read(directory, NULL) : NULL;
+    g_autoptr(sqlite3) then = output_results_are_intact(directory) ? database_read(directory, NULL) : NULL;
     if (!then)
         return false;
 
     /* If the user has deleted the copy, a later one can have taken its number. */
     g_autofree char *version = database_version(then);
-    if (g_strcmp0(version, BANYAN_VERSION) == 0) {
-        sqlite3_close(then);
+    if (g_strcmp0(version, BANYAN_VERSION) == 0)
         return false;
-    }
 
     g_auto(Comparison) comparison = comparison_new(plan, then, writer->db);
     match_rows(&comparison);
@@ -254,7 +252,6 @@ static bool compare_with(const char *directory, const Writer *writer, const Plan
     bool is_read = !sql_failed();
     if (is_read)
         print_comparison(&comparison);
-    sqlite3_close(then);
     return is_read;
 }
 
