@@ -38,3 +38,4 @@ const char *keys_section(const Keys *keys);
 Keys *keys_anchored_at(const Keys *keys, const char *key);
 
 G_DEFINE_AUTOPTR_CLEANUP_FUNC(Faults, faults_free)
+G_DEFINE_AUTOPTR_CLEANUP_FUNC(Keys, keys_free)

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "core/fault.h"
 #include "scenario/inputs.h"
 #include "scenario/layers.h"
 
@@ -11,14 +12,12 @@ enum { MOST_LINES = 40 };
 /* Returns the key that a value of --set names, and sets *section to the kind of its section; NULL if it is invalid. */
 static const char *key_of(const char *override, const char **section)
 {
-    Faults *ignored = faults_new("");
-    Layers *layers = layers_read(ini_new(), (const char *const[]){ override, NULL }, ignored);
+    g_autoptr(Faults) ignored = faults_new("");
+    g_autoptr(Layers) layers = layers_read(ini_new(), (const char *const[]){ override, NULL }, ignored);
     const Section *set = layers->sets->sections->len ? layers->sets->sections->pdata[0] : NULL;
     const char *key = set ? g_intern_string(g_array_index(set->entries, Entry, 0).key) : NULL;
     *section = set ? g_intern_string(set->kind) : NULL;
 
-    layers_free(layers);
-    faults_free(ignored);
     return key;
 }
 
@@ -32,9 +31,8 @@ static bool override_changes_runs(const char *override)
 static GPtrArray *settings_of(const char *scenario, const char *set)
 {
     GPtrArray *found = g_ptr_array_new_with_free_func(g_free);
-    Faults *ignored = faults_new("");
+    g_autoptr(Faults) ignored = faults_new("");
     g_autoptr(Ini) text = ini_parse(scenario, strlen(scenario), ignored);
-    faults_free(ignored);
     for (guint i = 0; text && i < text->sections->len; i++) {
         const Section *section = text->sections->pdata[i];
         if (strcmp(section->kind, "plot") == 0 || strcmp(section->kind, "expect") == 0) continue;
@@ -89,9 +87,8 @@ bool settings_override_key(const char *const *overrides, const char *key)
 
 static char *goals_of(const char *scenario)
 {
-    Faults *ignored = faults_new("");
+    g_autoptr(Faults) ignored = faults_new("");
     g_autoptr(Ini) text = ini_parse(scenario, strlen(scenario), ignored);
-    faults_free(ignored);
 
     GString *goals = g_string_new("");
     for (guint i = 0; text && i < text->sections->len; i++) {

@@ -105,7 +105,7 @@ static void *config_make(const PartSource *source, Faults *faults)
 
     /* It is the kind that requires a missing key, and a variant may have chosen it far from the section. */
     bool is_mesh = g_strcmp0(keys_value(source->keys, "mesh"), variant->name) == 0;
-    Keys *keys = keys_anchored_at(source->keys, is_mesh ? "mesh" : "kind");
+    g_autoptr(Keys) keys = keys_anchored_at(source->keys, is_mesh ? "mesh" : "kind");
     if (source->call) {
         call_fill(source, keys, config);
     } else {
@@ -113,7 +113,6 @@ static void *config_make(const PartSource *source, Faults *faults)
         defaults_apply(source->supplied, keys, config);
     }
     if (faults_reports(faults) == before && variant->check) variant->check(config, keys);
-    keys_free(keys);
 
     if (faults_reports(faults) == before) return config;
     config_free(variant, config);

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "core/error.h"
+#include "core/fault.h"
 #include "core/key_note.h"
 #include "core/suggest.h"
 #include "scenario/formula.h"
@@ -377,7 +378,7 @@ static void check_misses(const Keys *keys, const Config *plot, const char *name)
 void plot_check(const Section *section, const Plan *plan, Faults *faults)
 {
     static const char *const formats[] = { "svg", "pdf", "png", "tex", NULL };
-    Keys *keys = section_keys(section, faults, ".");
+    g_autoptr(Keys) keys = section_keys(section, faults, ".");
     Config plot = { 0 };
     params_fill(plot_params, keys, &plot);
     check_y(keys, &plot);
@@ -391,7 +392,6 @@ void plot_check(const Section *section, const Plan *plan, Faults *faults)
     check_misses(keys, &plot, section->name);
     if (plot.format) check_choice(keys, "format", plot.format, formats);
     params_clear(plot_params, &plot);
-    keys_free(keys);
 }
 
 bool variant_look_check(const Section *section, const Entry *entry, Faults *faults)

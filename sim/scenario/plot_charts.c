@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Checks that each sequence chart names nodes that exist. */
+#include "core/fault.h"
 #include "scenario/layers.h"
 #include "scenario/make.h"
 #include "scenario/node_names.h"
@@ -49,9 +50,8 @@ void plot_check_charts(const Plan *plan, Faults *faults)
         if (!section->type || section->type->params != plot_params)
             continue;
 
-        Keys *keys = section_keys(section, faults, ".");
+        g_autoptr(Keys) keys = section_keys(section, faults, ".");
         if (g_strcmp0(keys_value(keys, "x"), "sequence") == 0 && keys_given(keys, "nodes"))
             check_lifelines(keys, keys_value(keys, "nodes"), charted_scenario(keys, plan));
-        keys_free(keys);
     }
 }

@@ -112,9 +112,8 @@ typedef struct {
 /* True unless the results have exactly as many runs as the chosen.ini in `text` specifies. */
 static bool has_added_runs(sqlite3 *db, const char *text)
 {
-    Faults *faults = faults_new("");
+    g_autoptr(Faults) faults = faults_new("");
     g_autoptr(Ini) file = ini_parse(text, strlen(text), faults);
-    faults_free(faults);
     const Entry *replications = file ? ini_entry(file, "scenario", NULL, "replications") : NULL;
     if (!replications)
         return true;

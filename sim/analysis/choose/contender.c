@@ -83,7 +83,7 @@ static Edited *edited_with(const Contender *contender, const Ini *keys, const In
 /* Removes the keys that have no effect.  Returns false if there are none. */
 static bool drop_idle_keys(Ini *keys, const Edited *edited)
 {
-    Faults *idle = edited_ineffective_keys(edited);
+    g_autoptr(Faults) idle = edited_ineffective_keys(edited);
     bool dropped = false;
     for (unsigned i = 0; i < faults_count(idle); i++) {
         const Fault *fault = faults_at(idle, i);
@@ -97,7 +97,6 @@ static bool drop_idle_keys(Ini *keys, const Edited *edited)
         }
     }
 
-    faults_free(idle);
     return dropped;
 }
 

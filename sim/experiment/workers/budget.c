@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "core/duration.h"
+#include "core/fault.h"
 #include "experiment/workers/machine.h"
 #include "experiment/workers/resume.h"
 #include "scenario/layers.h"
@@ -22,10 +23,9 @@ gboolean budget_forced;
 static char *place_of(const Plan *plan, uint32_t index, const Burden *burden)
 {
     g_autofree char *title = g_strjoin(" ", burden->section, burden->name, NULL), *clean = error_text(title);
-    Faults *ignored = faults_new("");
+    g_autoptr(Faults) ignored = faults_new("");
     const Point *point = &plan->points[index % plan->point_count];
     g_autoptr(Ini) setting = layers_merge(plan->layers, index / plan->point_count, point->values, ignored);
-    faults_free(ignored);
 
     int line = 1;
     for (guint i = 0; i < setting->sections->len; i++) {

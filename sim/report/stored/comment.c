@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "core/fault.h"
 #include "scenario/ini.h"
 
 /* The shipped scenarios state their expected results below the question, after "Expect:" or "Expect (SOURCE):". */
@@ -39,9 +40,8 @@ static const char *line_before(const char *scenario, const char *line)
 static bool opens(const char *line, const char *section)
 {
     if (line[strspn(line, " \t")] != '[') return false;
-    Faults *ignored = faults_new("");
+    g_autoptr(Faults) ignored = faults_new("");
     g_autoptr(Ini) file = ini_parse(line, strcspn(line, "\n"), ignored);
-    faults_free(ignored);
     return file && file->sections->len && strcmp(((const Section *)file->sections->pdata[0])->title, section) == 0;
 }
 

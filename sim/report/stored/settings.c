@@ -4,6 +4,7 @@
 #include <json-glib/json-glib.h>
 #include <string.h>
 
+#include "core/fault.h"
 #include "core/hash.h"
 #include "core/units.h"
 #include "experiment/database/database.h"
@@ -64,7 +65,7 @@ void settings_load(Samples *samples, char *const *overrides)
     settings_unload(samples);
 
     /* The scenario was valid when it ran.  An error now, such as a missing plug-in, must not keep its results closed. */
-    Faults *ignored = faults_new("");
+    g_autoptr(Faults) ignored = faults_new("");
     Ini *file = ini_parse(samples->text, strlen(samples->text), ignored);
     if (file && !faults_count(ignored))
         ratios_declare(file);
@@ -73,7 +74,6 @@ void settings_load(Samples *samples, char *const *overrides)
     g_ptr_array_add(layers->of_variants, ini_new());
     layers_unify_spellings(layers);
     joined_read_origins(samples->db, layers);
-    faults_free(ignored);
 
     StoredSettings *stored = g_new(StoredSettings, 1);
     *stored = (StoredSettings){

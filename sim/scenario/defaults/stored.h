@@ -10,7 +10,6 @@ typedef struct StoredValues StoredValues;
  * version has made the results. */
 StoredValues *stored_values_new(const char *derived, const char *fallbacks, bool has_same_rules);
 void stored_values_free(StoredValues *stored);
-G_DEFINE_AUTOPTR_CLEANUP_FUNC(StoredValues, stored_values_free)
 
 /* Gives a key the default that it had.  `table` is as in plan_fallbacks_json(). */
 void stored_values_set(StoredValues *stored, const char *table, const char *key, const char *value);

@@ -5,6 +5,7 @@
 
 #include "core/condition.h"
 #include "core/duration.h"
+#include "core/fault.h"
 #include "core/key_note.h"
 #include "core/line_map.h"
 #include "core/warning.h"
@@ -378,14 +379,13 @@ GPtrArray *effects_idle_keys(const Plan *plan, uint32_t variant)
     if (!plan->layers) /* a plan that was not read from a file has no written keys */
         return g_ptr_array_new();
 
-    Faults *ignored = faults_new("");
+    g_autoptr(Faults) ignored = faults_new("");
     g_autoptr(GPtrArray) settings = g_ptr_array_new_with_free_func((GDestroyNotify)ini_free);
     for (uint32_t p = 0; p < plan->point_count; p++)
         g_ptr_array_add(settings, layers_merge(plan->layers, variant, plan->points[p].values, ignored));
 
     Scenario *const *scenarios = &plan->scenarios[(size_t)variant * plan->point_count];
     g_autoptr(GPtrArray) all = find_all(scenarios, settings, false, ignored);
-    faults_free(ignored);
 
     GPtrArray *keys = g_ptr_array_new();
     for (guint i = 0; i < all->len; i++) {

@@ -402,9 +402,8 @@ static void build_scenario(VariationBuilder *builder, const Proposal *proposal)
 /* Returns the merged sections of a variant, with those that are absent but whose defaults apply. */
 static Ini *setting_of(const Plan *plan, uint32_t variant, uint32_t point)
 {
-    Faults *faults = faults_new("");
+    g_autoptr(Faults) faults = faults_new("");
     Ini *setting = layers_merge(plan->layers, variant, plan->points[point].values, faults);
-    faults_free(faults);
 
     (void)ini_add_implied(setting);
     return setting;

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Joins the keys of [scenario] that all runs share, such as `seed`. */
 
+#include "core/fault.h"
 #include "scenario/join/join_private.h"
 #include "scenario/metrics.h"
 #include "scenario/own/own.h"
@@ -204,7 +205,7 @@ static void check_values(const Param *param, const GArray *lines)
 {
     for (guint i = 0; i < lines->len; i++) {
         const Written *line = &g_array_index(lines, Written, i);
-        Keys *keys = section_keys(line->section, line->file->errors, line->file->directory);
+        g_autoptr(Keys) keys = section_keys(line->section, line->file->errors, line->file->directory);
         Settings settings = { 0 };
         if (g_str_equal(param->name, "answer")) {
             g_auto(GStrv) names = parse_list(line->entry->value);
@@ -214,7 +215,6 @@ static void check_values(const Param *param, const GArray *lines)
         } else if (param->type != PARAM_TEXT) {
             params_fill((const Param[]){ *param, PARAM_END }, keys, &settings);
         }
-        keys_free(keys);
     }
 }
 

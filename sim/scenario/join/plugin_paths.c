@@ -62,11 +62,10 @@ static bool check_asks_for_directory(const Variant *kind, const Keys *keys)
     params_fill(kind->params, keys, config);
 
     /* params_fill() has asked too, so the plug-in gets a copy of the keys. */
-    Keys *copy = keys_anchored_at(keys, "kind");
+    g_autoptr(Keys) copy = keys_anchored_at(keys, "kind");
     if (!faults_count(keys_faults(keys)))
         kind->check(config, copy);
     bool has_asked = keys_directory_was_asked(copy);
-    keys_free(copy);
 
     if (kind->clear)
         kind->clear(config);
@@ -81,10 +80,8 @@ bool join_section_asks_for_directory(const Section *section, const char *directo
         return false;
 
     g_autoptr(Faults) ignored = faults_new("");
-    Keys *keys = section_keys(section, ignored, directory);
-    bool has_asked = check_asks_for_directory(kind, keys);
-    keys_free(keys);
-    return has_asked;
+    g_autoptr(Keys) keys = section_keys(section, ignored, directory);
+    return check_asks_for_directory(kind, keys);
 }
 
 bool join_is_path_of_plugin(PathMove move, const Param *param, const char *text)
@@ -99,13 +96,11 @@ bool join_is_path_of_plugin(PathMove move, const Param *param, const char *text)
 
     const Section *section = section_with(setting, param);
     g_autoptr(Faults) ignored = faults_new("");
-    Keys *keys = section_keys(section, ignored, move.from);
+    g_autoptr(Keys) keys = section_keys(section, ignored, move.from);
     if (keys_given(keys, param->name))
         keys_replace(keys, param->name, text);
     else
         keys_add(keys, param->name, text, section->line);
 
-    bool is_path = check_asks_for_directory(owner_in(section, param), keys);
-    keys_free(keys);
-    return is_path;
+    return check_asks_for_directory(owner_in(section, param), keys);
 }

@@ -7,6 +7,7 @@
 
 #include "core/compare.h"
 #include "core/declared.h"
+#include "core/fault.h"
 #include "scenario/defaults/supply.h"
 #include "scenario/sets/sets_private.h"
 
@@ -233,14 +234,13 @@ static void profile_add(Making *making, uint64_t in)
     ProtocolProfile profile = { in, making->scenario->protocol,
                                 profile_weight(making->scenario, in) + MIN_PROFILE_WEIGHT };
     if (in) {
-        Keys *keys = keys_merged(making, in);
+        g_autoptr(Keys) keys = keys_merged(making, in);
         part_fill(&profile.part, making->parts,
                   &(PartSource){ .variant = profile.part.variant,
                                  .kind = section_kind("protocol"),
                                  .keys = keys,
                                  .supplied = defaults_of_protocol(making->scenario) });
         fits_protocol_nodes(making, &profile.part, keys);
-        keys_free(keys);
     }
 
     NodeSets *sets = making->scenario->sets;
