@@ -3,9 +3,6 @@
 #pragma once
 #include "scenario/plan.h"
 
-/* Appends a text as a JSON string. */
-void json_text(GString *out, const char *text);
-
 /* Converts a value to JSON.  Counts, numbers and shares become numbers: 20 % is 0.2.  All other values
  * become strings.  If `param` is NULL, the value becomes a string.  Free it. */
 char *point_value(const Param *param, const char *text);

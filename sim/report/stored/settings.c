@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "report/stored/settings.h"
 
-#include <json-glib/json-glib.h>
 #include <string.h>
 
 #include "core/fault.h"
 #include "core/hash.h"
+#include "core/table/json.h"
 #include "core/units.h"
 #include "experiment/database/database.h"
 #include "experiment/database/old_defaults.h"
@@ -105,16 +105,10 @@ void settings_unload(Samples *samples)
 
 /* ---- one variant at one sweep point ---- */
 
-/* Returns NULL unless `node` is an object with this member. */
-static JsonNode *member_of(JsonNode *node, const char *name)
-{
-    return node && JSON_NODE_HOLDS_OBJECT(node) ? json_object_get_member(json_node_get_object(node), name) : NULL;
-}
-
 /* The value of a swept key at a stored point, which is a JSON object or NULL.  The text belongs to the layers. */
 static char *swept_value(const StoredSettings *stored, JsonNode *point, const Axis *axis)
 {
-    JsonNode *member = member_of(point, axis->key);
+    JsonNode *member = json_child(point, axis->key);
     if (!member || !JSON_NODE_HOLDS_VALUE(member))
         return axis->values[0];
 

@@ -1,9 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "scenario/defaults/stored.h"
 
-#include <json-glib/json-glib.h>
-
 #include "core/defaults.h"
+#include "core/table/json.h"
 #include "scenario/defaults/supply.h"
 #include "scenario/layers.h"
 
@@ -20,12 +19,6 @@ struct StoredValues {
     bool has_same_rules;
 };
 
-/* Returns NULL unless `node` is an object with this member. */
-static JsonNode *member_of(JsonNode *node, const char *name)
-{
-    return node && JSON_NODE_HOLDS_OBJECT(node) ? json_object_get_member(json_node_get_object(node), name) : NULL;
-}
-
 /* Returns the names of the members, if `node` is an object.  Free the list. */
 static GList *names_of(JsonNode *node)
 {
@@ -35,7 +28,7 @@ static GList *names_of(JsonNode *node)
 /* Returns a member that is a text, interned; else NULL. */
 static const char *text_of(JsonNode *node, const char *name)
 {
-    JsonNode *member = member_of(node, name);
+    JsonNode *member = json_child(node, name);
     bool is_text = member && json_node_get_value_type(member) == G_TYPE_STRING;
     return is_text ? g_intern_string(json_node_get_string(member)) : NULL;
 }
@@ -82,7 +75,7 @@ StoredValues *stored_values_new(const char *derived, const char *fallbacks, bool
     g_autoptr(JsonNode) root = fallbacks ? json_from_string(fallbacks, NULL) : NULL;
     g_autoptr(GList) tables = names_of(root);
     for (const GList *table = tables; table; table = table->next)
-        fallbacks_read(stored, table->data, member_of(root, table->data));
+        fallbacks_read(stored, table->data, json_child(root, table->data));
     return stored;
 }
 
@@ -104,7 +97,7 @@ StoredRow plan_stored_row(const Plan *plan, uint32_t variant, uint32_t point)
 
 static JsonNode *derived_of(StoredRow row)
 {
-    return row.values ? member_of(member_of(row.values->derived, row.variant), row.point) : NULL;
+    return row.values ? json_child(json_child(row.values->derived, row.variant), row.point) : NULL;
 }
 
 bool stored_has_same_rules(StoredRow row)
@@ -136,7 +129,7 @@ static const char *stored_fallback(const StoredValues *stored, const Section *se
 
 const char *stored_value(StoredRow row, const Section *section, const Param *param)
 {
-    const char *derived = text_of(member_of(derived_of(row), section->title), param->name);
+    const char *derived = text_of(json_child(derived_of(row), section->title), param->name);
     return derived ? derived : stored_fallback(row.values, section, param);
 }
 
@@ -156,7 +149,7 @@ static void entry_supply(Section *section, const char *key, const char *value)
 
 static void section_supply(StoredRow row, Section *section)
 {
-    JsonNode *derived = member_of(derived_of(row), section->title);
+    JsonNode *derived = json_child(derived_of(row), section->title);
     g_autoptr(GList) keys = names_of(derived);
     for (const GList *key = keys; key; key = key->next)
         entry_supply(section, key->data, text_of(derived, key->data));
