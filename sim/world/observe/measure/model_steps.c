@@ -4,6 +4,7 @@
 
 #include "world/host/failure_free.h"
 #include "world/host/series.h"
+#include "world/observe/measure/rows.h"
 #include "world/observe/recorder.h"
 
 G_STATIC_ASSERT((int)MODEL_STEPS == (int)SERIES_STEPS);
@@ -34,9 +35,7 @@ void model_store_series(ModelScope *scope, ModelLevel level, const char *metric,
 {
     World *world = models_world_of(scope);
     const char *name = models_series_name(scope, level, metric);
-    for (uint32_t step = 0; step < series_steps(world); step++) {
-        SeriesRow row = { name, scenario_seconds(world, series_time(world, step)), values[step] };
-        if (!isnan(row.value))
-            g_array_append_val(world->result->series, row);
-    }
+    for (uint32_t step = 0; step < series_steps(world); step++)
+        if (!isnan(values[step]))
+            series_add(world, name, series_time(world, step), values[step]);
 }

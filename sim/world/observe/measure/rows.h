@@ -11,3 +11,6 @@ const char *part_after(const char *name, const char *metric);
 
 void measures_report(World *world);
 void ratios_report(World *world);
+
+/* Adds a row to the table `series`.  `time` is an engine time, and `name` must live as long as the result. */
+void series_add(const World *world, const char *name, SimTime time, double value);

@@ -128,10 +128,9 @@ static void value_report(World *world, int which, double final)
         return;
 
     for (uint32_t s = 0; s < world->observers.shape->sampled; s++) {
-        SeriesRow point = { name, scenario_seconds(world, series_time(world, s)),
-                            world->observers.shape->steps[s].of[which] };
-        if (!isnan(point.value))
-            g_array_append_val(world->result->series, point);
+        double value = world->observers.shape->steps[s].of[which];
+        if (!isnan(value))
+            series_add(world, name, series_time(world, s), value);
     }
 
     MetricRow row = { name, final, NAN, NAN };

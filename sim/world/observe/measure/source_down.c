@@ -4,6 +4,7 @@
 #include "scenario/quantity.h"
 #include "world/availability.h"
 #include "world/features/standby.h"
+#include "world/observe/measure/rows.h"
 #include "world/observe/protocol_metrics.h"
 #include "world/observe/recorder.h"
 #include "world/origin.h"
@@ -80,12 +81,6 @@ static bool has_publisher(const World *world, const Publication *const *latest, 
     return false;
 }
 
-static void add_change(World *world, SimTime time, bool is_down)
-{
-    SeriesRow row = { SERIES_SOURCE_DOWN, scenario_seconds(world, time), is_down };
-    g_array_append_val(world->result->series, row);
-}
-
 /* A period begins with a skipped publication, unless the last publisher of some workload is up.  It ends with the next
  * publication that is made, or else with the last one that is due. */
 void source_down_report(World *world)
@@ -105,9 +100,9 @@ void source_down_report(World *world)
         bool was_down = is_down;
         is_down = publication->skipped && (was_down || !has_publisher(world, latest, time));
         if (is_down != was_down)
-            add_change(world, time, is_down);
+            series_add(world, SERIES_SOURCE_DOWN, time, is_down);
     }
 
     if (is_down)
-        add_change(world, time, false);
+        series_add(world, SERIES_SOURCE_DOWN, time, false);
 }
