@@ -113,7 +113,7 @@ GArray *print_metrics(Samples *samples, const PrintOrder *order, GError **error)
     if (!all && !order->metrics) return choice_key_metrics(samples);
     g_autoptr(GArray) chosen = g_array_new(FALSE, FALSE, sizeof(guint));
     for (guint m = 0; all && m < samples->metrics->len; m++)
-        if (!samples_measures_machine(samples_metric(samples, m))) g_array_append_val(chosen, m);
+        if (!metric_is_of_machine(samples_metric(samples, m))) g_array_append_val(chosen, m);
 
     g_auto(GStrv) names = asked_names(samples, order);
     for (char **name = names; !all && *name; name++)

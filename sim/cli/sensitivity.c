@@ -18,6 +18,7 @@
 #include "analysis/sensitivity/sensitivity.h"
 #include "analysis/sensitivity/sensitivity_picture.h"
 #include "report/stored/settings.h"
+#include "scenario/metrics.h"
 
 /* The most replications of the scenario itself: if there is nothing to choose, and to find what `run` would
  * describe. */
@@ -53,7 +54,7 @@ static bool can_ask(const Plan *plan, GError **error)
     g_auto(GStrv) names = parse_list(metric ? metric : "");
     if (g_strv_length(names) > 1)
         return error_set(error, SIM_ERROR_RANGE, "--metric: sensitivity analyzes one metric; run it once for each");
-    return !metric || !samples_measures_machine(metric) ||
+    return !metric || !metric_is_of_machine(metric) ||
            error_set(error, SIM_ERROR_RANGE, "--metric: '%s' depends on the machine; use another metric", metric);
 }
 

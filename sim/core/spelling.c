@@ -49,14 +49,6 @@ char *blanks_trim(char *text)
     return text;
 }
 
-static size_t digits_length(const char *text)
-{
-    size_t length = 0;
-    while (g_ascii_isdigit(text[length]))
-        length++;
-    return length;
-}
-
 /* Returns the length of the thousands separator at `text`, or 0. */
 static size_t separator_length(const char *text)
 {
@@ -71,7 +63,7 @@ static size_t separator_length(const char *text)
 static size_t group_length(const char *text)
 {
     size_t length = separator_length(text);
-    return length && digits_length(text + length) == GROUP_DIGITS ? length : 0;
+    return length && strspn(text + length, G_CSET_DIGITS) == GROUP_DIGITS ? length : 0;
 }
 
 static bool append(Numeral *numeral, size_t *used, const char *text, size_t length)
@@ -120,7 +112,7 @@ bool numeral_read(const char *text, Numeral *out)
         sign = UTF8_PUNCTUATION_BYTES;
 
     const char *p = text + sign;
-    size_t whole = digits_length(p);
+    size_t whole = strspn(p, G_CSET_DIGITS);
     out->mark = '\0';
     out->doubtful = false;
     if (!whole && !(*p == '.' && g_ascii_isdigit(p[1])))
@@ -134,7 +126,7 @@ bool numeral_read(const char *text, Numeral *out)
         return false;
 
     if ((*p == '.' || *p == ',') && g_ascii_isdigit(p[1])) {
-        size_t places = digits_length(p + 1);
+        size_t places = strspn(p + 1, G_CSET_DIGITS);
         if (!append(out, &used, ".", 1) || !append(out, &used, p + 1, places))
             return false;
         out->mark = *p;
@@ -144,7 +136,7 @@ bool numeral_read(const char *text, Numeral *out)
     }
 
     size_t start = *p == 'e' || *p == 'E' ? 1u + (p[1] == '-' || p[1] == '+') : 0;
-    size_t exponent = start ? digits_length(p + start) : 0;
+    size_t exponent = start ? strspn(p + start, G_CSET_DIGITS) : 0;
     if (exponent) {
         if (!append(out, &used, p, start + exponent))
             return false;

@@ -66,7 +66,7 @@ static GPtrArray *main_metrics(char **names, Samples *samples)
     return chosen;
 }
 
-char *plot_file_name(const Samples *samples, const char *metric, const char *suffix)
+char *plot_file_name(const char *metric, const char *suffix)
 {
     g_autofree char *base = measure_base(metric);
     g_autofree char *label = measure_label(base);
@@ -80,10 +80,9 @@ char *plot_file_name(const Samples *samples, const char *metric, const char *suf
     return g_strdelimit(g_string_free(g_steal_pointer(&name), FALSE), " ", '-');
 }
 
-static void add(GPtrArray *requests, const Samples *samples, const char *metric, const char *suffix, PlotMaker *make,
-                const char *x)
+static void add(GPtrArray *requests, const char *metric, const char *suffix, PlotMaker *make, const char *x)
 {
-    g_autofree char *name = plot_file_name(samples, metric, suffix);
+    g_autofree char *name = plot_file_name(metric, suffix);
     plot_choice_add(requests, name, make, metric, x);
 }
 
@@ -100,18 +99,18 @@ static void add_metrics(GPtrArray *requests, Samples *samples, const GPtrArray *
 
     for (guint i = 0; i < chosen->len; i++) {
         if (both)
-            add(requests, samples, chosen->pdata[i], "", plot_heat, both);
+            add(requests, chosen->pdata[i], "", plot_heat, both);
         else if (first)
-            add(requests, samples, chosen->pdata[i], "", plot_sweep, first->key);
+            add(requests, chosen->pdata[i], "", plot_sweep, first->key);
         else if (samples->variants->len > 1)
-            add(requests, samples, chosen->pdata[i], "", plot_variants, "variant");
+            add(requests, chosen->pdata[i], "", plot_variants, "variant");
         else if (plot_has_sets(samples, chosen->pdata[i]))
-            add(requests, samples, chosen->pdata[i], "", plot_sections, "variant");
+            add(requests, chosen->pdata[i], "", plot_sections, "variant");
     }
 
     bool pair = samples->variants->len == 2 && samples->points->len > 1 && samples->points->len <= MOST_ROWS;
     if (pair && chosen->len > 1)
-        add(requests, samples, chosen->pdata[1], "-difference", plot_differences, "difference");
+        add(requests, chosen->pdata[1], "-difference", plot_differences, "difference");
 }
 
 /* True if some run recorded a publication and its overlay. */
@@ -157,7 +156,7 @@ static void add_sequences(GPtrArray *requests, Samples *samples)
 }
 
 /* Adds a figure that compares the queues or the consumers of a run with each other. */
-static void add_sections(GPtrArray *requests, const Samples *samples, char **names)
+static void add_sections(GPtrArray *requests, char **names)
 {
     static const char *const candidates[] = { "consumer_latency_mean_ms", "queue_wait_mean_ms", "consumer_taken",
                                               "producer_sent" };
@@ -168,7 +167,7 @@ static void add_sections(GPtrArray *requests, const Samples *samples, char **nam
             sections += g_str_has_prefix(names[i], start);
         if (sections < 2)
             continue;
-        add(requests, samples, candidates[m], "", plot_sections, "variant");
+        add(requests, candidates[m], "", plot_sections, "variant");
         return;
     }
 }
@@ -182,7 +181,7 @@ void plot_choice_baseline(GPtrArray *requests, Samples *samples)
     add_metrics(requests, samples, chosen);
     if (choice_of_models(samples)) {
         if (!requests->len)
-            add_sections(requests, samples, names);
+            add_sections(requests, names);
         return;
     }
 

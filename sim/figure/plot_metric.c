@@ -42,7 +42,7 @@ static void add_all(GPtrArray *requests, Samples *samples)
 {
     for (guint m = 0; m < samples->metrics->len; m++) {
         const char *metric = samples_metric(samples, m);
-        if (samples_has_value(samples, metric) && !samples_measures_machine(metric))
+        if (samples_has_value(samples, metric) && !metric_is_of_machine(metric))
             add_figure(requests, samples, metric);
     }
 }

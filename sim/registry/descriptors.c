@@ -8,6 +8,7 @@
 #include "core/preset.h"
 #include "protocol/fail.h"
 #include "registry.h"
+#include "registry/plugins.h"
 
 typedef enum {
     OF_NETWORK,
@@ -308,7 +309,7 @@ const Variant *descriptor_adopt(const char *section, const Variant *given, GErro
     return &kept->copy.variant;
 }
 
-bool descriptor_is_adopted(const Variant *variant)
+bool registry_is_added(const Variant *variant)
 {
     G_LOCK(adopted);
     const Adopted *entry = adopted;
@@ -323,7 +324,7 @@ const Protocol *descriptor_work(const Protocol *named, const void *config)
     const Protocol *given = named->work ? named->work(config) : NULL;
     if (!given)
         return named;
-    if (!descriptor_is_adopted(&named->variant))
+    if (!registry_is_added(&named->variant))
         return given;
 
     Adopted draft;

@@ -8,9 +8,6 @@
  * If the descriptor cannot be used, returns NULL and sets *error. */
 const Variant *descriptor_adopt(const char *section, const Variant *given, GError **error);
 
-/* True if this is a copy that descriptor_adopt() or descriptor_work() has returned. */
-bool descriptor_is_adopted(const Variant *variant);
-
 /* Returns the protocol that `named->work()` chooses for this configuration; `named` if it chooses none. */
 const Protocol *descriptor_work(const Protocol *named, const void *config);
 

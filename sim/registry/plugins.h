@@ -11,7 +11,7 @@ bool registry_add_plugin(void *library, GError **error);
 /* Adds one kind of a library whose version has been checked, such as a protocol if `section` is "protocol". */
 bool registry_add_kind(void *library, const char *section, const Variant *given, GError **error);
 
-/* True if the kind comes from a plug-in. */
+/* descriptors.c: true if the kind comes from a plug-in. */
 bool registry_is_added(const Variant *variant);
 
 /* Returns the address of `symbol`, a table or function, in the first plug-in that exports it; NULL if none does. */

@@ -7,6 +7,7 @@
 #include "core/units.h"
 #include "report/export.h"
 #include "report/stored/sweep.h"
+#include "scenario/metrics.h"
 
 /* Adds a field with a text, quoted if it contains a comma, a quote or a line break, or if it begins or ends with a
  * space.  A text that a spreadsheet would calculate as a formula (=1+1) gets a leading apostrophe, so that it stays
@@ -124,7 +125,7 @@ static void write_quantiles(const Samples *samples, guint variant, guint point, 
 {
     guint count;
     g_autofree double *sorted = samples_sorted(samples, variant, point, metric, &count);
-    if (!count || samples_measures_machine(samples_metric(samples, metric))) return;
+    if (!count || metric_is_of_machine(samples_metric(samples, metric))) return;
     for (size_t i = 0; i < G_N_ELEMENTS(shares); i++) {
         QuantileRanks *r = &ranks[i];
         if (r->count != count) {
@@ -162,7 +163,7 @@ static GArray *columns_of(const Samples *samples)
 {
     GArray *columns = g_array_new(FALSE, FALSE, sizeof(MetricColumn));
     for (guint m = 0; m < samples->stored; m++)
-        if (!samples_measures_machine(samples_metric(samples, m)))
+        if (!metric_is_of_machine(samples_metric(samples, m)))
             g_array_append_vals(columns, &(MetricColumn){ .metric = m }, 1);
     return columns;
 }

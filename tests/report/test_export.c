@@ -4,6 +4,7 @@
 #include <json-glib/json-glib.h>
 
 #include "results.h"
+#include "scenario/metrics.h"
 
 static const char hostile[] = "a \"title\", `$(reboot)` \\ \n\t\x1b[31m '; DROP TABLE run; --";
 
@@ -134,7 +135,7 @@ static void comparisons_leave_the_machine_out(Results *results, gconstpointer un
     g_assert_cmpuint(json_array_get_length(list), ==, 2 * 3);
     for (guint i = 0; i < json_array_get_length(list); i++) {
         JsonObject *entry = json_array_get_object_element(list, i);
-        g_assert_false(samples_measures_machine(json_object_get_string_member(entry, "metric")));
+        g_assert_false(metric_is_of_machine(json_object_get_string_member(entry, "metric")));
         g_assert_cmpstr(json_object_get_string_member(entry, "variant"), ==, "mesh");
         g_assert_cmpstr(json_object_get_string_member(entry, "against"), ==, "tree");
     }

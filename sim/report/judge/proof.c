@@ -12,6 +12,7 @@
 #include "report/judge/time_goal.h"
 #include "report/stored/estimator.h"
 #include "report/stored/row_facts.h"
+#include "scenario/metrics.h"
 #include "scenario/place.h"
 
 enum { MOST_REASONS = 3 }; /* the note only names an expectation with a further or a repeated one */
@@ -71,7 +72,7 @@ typedef struct {
 
 static bool is_deterministic(const Expect *expect, const Samples *samples, RowId row)
 {
-    return row_is_deterministic(samples, row.variant, row.point) && !samples_measures_machine(expect->metric) &&
+    return row_is_deterministic(samples, row.variant, row.point) && !metric_is_of_machine(expect->metric) &&
            samples_exposure(samples, row.variant, row.point, expect->metric).is_deterministic;
 }
 
