@@ -40,14 +40,6 @@ static void add_heading(GString *page, const char *heading, const Variant *owner
     reference_item(page, "Source", owner->source);
 }
 
-static bool is_of_kind(const MetricName *metric)
-{
-    for (guint i = 0; metrics[i]; i++)
-        if (metric_in_table(metrics[i]->names, metric->name))
-            return true;
-    return false;
-}
-
 /* The metrics that only some protocols have, or those that belong to no kind. */
 static void add_others(GString *page, bool of_protocols)
 {
@@ -55,7 +47,7 @@ static void add_others(GString *page, bool of_protocols)
     add_head(page);
     for (guint i = 0; i < declared->len; i++) {
         g_autofree char *owners = metric_protocols(((const MetricName *)declared->pdata[i])->name);
-        if (of_protocols ? !owners : owners || is_of_kind(declared->pdata[i]))
+        if (of_protocols ? !owners : owners || metric_owner(((const MetricName *)declared->pdata[i])->name))
             continue;
         add_row(page, "", declared->pdata[i]);
         if (!owners)
