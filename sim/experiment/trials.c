@@ -103,27 +103,14 @@ void trials_wipe(Trials *trials)
 
 /* ---- one trial ---- */
 
-/* Empties the tables that are not cached, so that a new result has the same content as a cached one. */
-static void keep_remembered_rows(RunResult *result)
-{
-    for (const ResultTable *table = result_tables; table->name; table++) {
-        GArray *rows = result_array(result, table);
-        bool decides_marks = rows == result->remarks || rows == result->facts;
-        if (rows == result->histograms)
-            histograms_keep_times(rows);
-        else if (rows != result->metrics && rows != result->node_results && !decides_marks)
-            g_array_set_size(rows, 0);
-    }
-}
-
 static RunResult *work(void *data, uint64_t job, GError **error)
 {
     const Trial *trial = ((const Trials *)data)->open->pdata[job];
     g_auto(Quiet) quiet = quiet_begin(true);
     RunResult *result =
         trial->work ? trial->work(trial, error) : world_run(trial->scenario, trial->seed, &trial->recording, error);
-    if (result && trial->name.variant)
-        keep_remembered_rows(result);
+    if (result && trial->name.variant) /* so that a new result has the same content as a cached one */
+        result_keep_summary(result, result->node_results);
     return result;
 }
 

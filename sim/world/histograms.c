@@ -14,7 +14,8 @@ void histogram_store(RunResult *result, const char *name, const char *part, cons
         g_array_append_val(result->histograms, row);
 }
 
-void histograms_keep_times(GArray *histograms)
+/* Removes the rows that no percentile needs. */
+static void keep_times(GArray *histograms)
 {
     guint kept = 0;
     bool has_times = false;
@@ -29,4 +30,16 @@ void histograms_keep_times(GArray *histograms)
             g_array_index(histograms, HistogramRow, kept++) = row;
     }
     g_array_set_size(histograms, kept);
+}
+
+void result_keep_summary(RunResult *result, const GArray *also)
+{
+    for (const ResultTable *table = result_tables; table->name; table++) {
+        GArray *rows = result_array(result, table);
+        bool decides_marks = rows == result->remarks || rows == result->facts;
+        if (rows == result->histograms)
+            keep_times(rows);
+        else if (rows != result->metrics && rows != also && !decides_marks)
+            g_array_set_size(rows, 0);
+    }
 }

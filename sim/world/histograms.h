@@ -7,5 +7,5 @@
 /* Stores the values as `name`, or as "name[part]" if `part` is not NULL. */
 void histogram_store(RunResult *result, const char *name, const char *part, const Histogram *values);
 
-/* Removes the rows (HistogramRow) that no percentile needs. */
-void histograms_keep_times(GArray *histograms);
+/* Empties all tables of a result but its metrics, remarks and facts, the histograms of percentiles, and `also`. */
+void result_keep_summary(RunResult *result, const GArray *also);

@@ -51,14 +51,8 @@ static char *run_key(const WhyRun *run)
 
 RunResult *why_result_trim(RunResult *result)
 {
-    for (const ResultTable *table = result_tables; result && table->name; table++) {
-        GArray *rows = result_array(result, table);
-        bool decides_marks = rows == result->remarks || rows == result->facts;
-        if (rows == result->histograms)
-            histograms_keep_times(rows);
-        else if (rows != result->metrics && rows != result->run_lengths && !decides_marks)
-            g_array_set_size(rows, 0);
-    }
+    if (result)
+        result_keep_summary(result, result->run_lengths);
     return result;
 }
 
