@@ -78,18 +78,23 @@ static char *with_measured_variants(const char *bytes, gsize length, const char 
     return g_string_free(added, FALSE);
 }
 
+static void override_add(char ***overrides, const char *setting)
+{
+    guint count = g_strv_length(*overrides);
+    *overrides = g_renew(char *, *overrides, count + 2);
+    (*overrides)[count] = g_strdup(setting);
+    (*overrides)[count + 1] = NULL;
+}
+
 /* Errors in the added variants cite lines that the file does not have.  This looks for them in the file itself, and
  * replaces *error if it finds any. */
 static void errors_relocate(const char *bytes, gsize length, const char *path, char *const *overrides, GError **error)
 {
-    g_autoptr(GPtrArray) on_sockets = g_ptr_array_new();
-    for (char *const *setting = overrides; *setting; setting++)
-        g_ptr_array_add(on_sockets, *setting);
-    g_ptr_array_add(on_sockets, "scenario.run-on=sockets");
-    g_ptr_array_add(on_sockets, NULL);
+    g_auto(GStrv) on_sockets = g_strdupv((char **)overrides);
+    override_add(&on_sockets, "scenario.run-on=sockets");
 
     GError *located = NULL;
-    plan_free(plan_parse(bytes, length, path, (const char *const *)on_sockets->pdata, &located));
+    plan_free(plan_parse(bytes, length, path, (const char *const *)on_sockets, &located));
     if (located) {
         g_clear_error(error);
         g_propagate_error(error, located);
@@ -105,14 +110,6 @@ static Plan *read_plan(const char *path, char *const *overrides, GError **error)
     Plan *plan = plan_parse(whole, strlen(whole), path, (const char *const *)overrides, error);
     if (!plan && strlen(whole) > length) errors_relocate(bytes, length, path, overrides, error);
     return plan;
-}
-
-static void override_add(char ***overrides, const char *setting)
-{
-    guint count = g_strv_length(*overrides);
-    *overrides = g_renew(char *, *overrides, count + 2);
-    (*overrides)[count] = g_strdup(setting);
-    (*overrides)[count + 1] = NULL;
 }
 
 /* Sockets count the costs of the whole run, and send even large packets without simulated connections.  So the

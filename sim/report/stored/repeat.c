@@ -6,6 +6,7 @@
 #include "core/path.h"
 #include "experiment/database/inventory.h"
 #include "experiment/database/old_defaults.h"
+#include "experiment/meta.h"
 #include "report/format/layout.h"
 #include "report/stored/joined.h"
 #include "report/stored/plugins.h"
@@ -19,9 +20,7 @@
  * them with g_strfreev(). */
 static char **repeat_overrides(const Samples *samples)
 {
-    g_autofree char *stored = database_meta(samples->db, "overrides");
-    g_auto(GStrv) lines = g_strsplit(stored ? stored : "", "\n", -1);
-
+    g_auto(GStrv) lines = meta_overrides(samples->db);
     g_autoptr(GStrvBuilder) kept = g_strv_builder_new();
     for (char **line = lines; *line; line++)
         if (**line && !g_str_has_prefix(*line, FIRST_REPLICATION))

@@ -9,6 +9,7 @@
 #include "core/units.h"
 #include "experiment/database/database.h"
 #include "experiment/database/old_defaults.h"
+#include "experiment/meta.h"
 #include "report/stored/joined.h"
 #include "scenario/differences.h"
 #include "scenario/layers.h"
@@ -49,9 +50,7 @@ static GHashTable *index_spellings(const Axis *axes)
 
 static char **all_overrides(sqlite3 *db, char *const *added)
 {
-    g_autofree char *stored = database_meta(db, "overrides");
-    g_auto(GStrv) lines = g_strsplit(stored ? stored : "", "\n", -1);
-
+    g_auto(GStrv) lines = meta_overrides(db);
     g_autoptr(GStrvBuilder) all = g_strv_builder_new();
     for (char **line = lines; *line; line++)
         g_strv_builder_add(all, *line);
