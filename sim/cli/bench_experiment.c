@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "cli/bench_experiment.h"
 
-#include <glib/gstdio.h>
 #include <string.h>
 #include <sys/resource.h>
 

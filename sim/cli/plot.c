@@ -9,7 +9,6 @@
 #include "cli/source.h"
 #include "experiment/outputs.h"
 #include "figure/plot.h"
-#include "report/format/layout.h"
 #include "report/format/table.h"
 #include "report/stored/plugins.h"
 

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Checks that each sequence chart names nodes that exist. */
 #include "core/fault.h"
-#include "scenario/layers.h"
 #include "scenario/make.h"
 #include "scenario/node_names.h"
 

@@ -3,7 +3,6 @@
 #include "dataset/weights.h"
 
 #include <math.h>
-#include <stdarg.h>
 #include <string.h>
 
 #include "core/file.h"

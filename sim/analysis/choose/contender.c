@@ -4,8 +4,6 @@
 #include <string.h>
 
 #include "analysis/choose/goals.h"
-#include "core/defaults.h"
-#include "scenario/effect/effects.h"
 
 static void measured_free(gpointer data)
 {

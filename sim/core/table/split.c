@@ -4,8 +4,6 @@
 
 #include <string.h>
 
-#include "core/spelling.h"
-
 enum { SAMPLE_LINES = 40 }; /* enough for the data to outnumber the captions above it */
 enum { BLANK_RUN = 2 };     /* a pseudo-character for the separator "two or more blanks" */
 

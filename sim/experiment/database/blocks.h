@@ -4,7 +4,6 @@
  *   NAME_row     a view that unpacks the blocks with the table `layout`; its column `place` gives the order of storing;
  *   NAME         a view with the columns of the table, and triggers for INSERT, UPDATE and DELETE. */
 #pragma once
-#include "experiment/database/database.h"
 #include "experiment/database/pack.h"
 
 /* Appends the SQL that creates the table `layout` and all packed tables. */

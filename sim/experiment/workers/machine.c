@@ -4,7 +4,6 @@
 #include <glib.h>
 #include <math.h>
 #include <sched.h>
-#include <stdbool.h>
 #include <string.h>
 #include <sys/resource.h>
 #include <unistd.h>

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Applies the rules of peer_lists.h to the lists in JSON and YAML. */
 #pragma once
-#include "core/table/json.h"
 #include "graph/format/draft.h"
 
 /* Returns false if each value is one node.  Adds the note, and replaces nested lists of nodes by flat ones.

@@ -7,7 +7,6 @@
 #include "core/formatted.h"
 #include "report/answer/quote_private.h"
 #include "report/format/layout.h"
-#include "report/setup/setup.h"
 #include "report/stored/account.h"
 #include "report/stored/final_losses.h"
 #include "report/stored/headline.h"

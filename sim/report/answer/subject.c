@@ -4,7 +4,6 @@
 #include "report/answer/quote.h"
 #include "report/stored/headline.h"
 #include "report/stored/look_up.h"
-#include "report/stored/settings.h"
 #include "scenario/look.h"
 #include "scenario/quantity.h"
 

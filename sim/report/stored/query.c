@@ -4,7 +4,6 @@
 #include <math.h>
 
 #include "core/formatted.h"
-#include "experiment/database/database.h"
 
 #define LONGEST_S 4e9           /* longest accepted time, s (127 years); SimTime can hold twice this time */
 

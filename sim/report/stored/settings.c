@@ -7,7 +7,6 @@
 #include "core/hash.h"
 #include "core/table/json.h"
 #include "core/units.h"
-#include "experiment/database/database.h"
 #include "experiment/database/old_defaults.h"
 #include "experiment/meta.h"
 #include "report/stored/joined.h"

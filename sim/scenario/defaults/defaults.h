@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The values that the rules of core/defaults.h have supplied. */
 #pragma once
-#include "core/defaults.h"
 #include "scenario/plan.h"
 
 /* An element of Scenario.supplied: a value that differs from Param.fallback.  All texts are interned. */

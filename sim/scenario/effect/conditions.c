@@ -7,7 +7,6 @@
 #include "core/arrivals.h"
 #include "core/condition.h"
 #include "core/duration.h"
-#include "registry/plugins.h"
 #include "scenario/effect/effects.h"
 #include "scenario/sets/sets.h"
 

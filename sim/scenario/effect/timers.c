@@ -5,7 +5,6 @@
 
 #include "registry/plugins.h"
 #include "core/real_timeout.h"
-#include "scenario/effect/effects.h"
 
 SimTime timer_duration(const Subject *subject, const char *key)
 {

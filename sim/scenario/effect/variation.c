@@ -6,7 +6,6 @@
 #include "core/declared.h"
 #include "core/defaults.h"
 #include "core/error.h"
-#include "registry/plugins.h"
 #include "scenario/advice.h"
 #include "scenario/defaults/defaults.h"
 #include "scenario/defaults/supply.h"

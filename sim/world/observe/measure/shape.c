@@ -12,7 +12,6 @@
 #include "world/modules.h"
 #include "world/observe/measure/rows.h"
 #include "world/observe/recorder.h"
-#include "world/origin.h"
 
 extern const Metric metric_shape;
 
