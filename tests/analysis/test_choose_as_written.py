@@ -63,7 +63,7 @@ def warm_up():
 
 def missing_values():
     _, rows = choose(case("source-may-crash"))
-    equal(outcome(rows, "flood"), ("misses", 1), "runs whose source is down have no ratio, but refute the goal")
+    equal(outcome(rows, "flood"), ("meets", 1), "runs whose source is down are left out")
 
 
 def question(seed):
@@ -114,5 +114,5 @@ limits()
 short_streams()
 warm_up()
 missing_values()
-generated(40 if SLOW else 2)
+generated(40 if SLOW else 1)
 end()

@@ -9,7 +9,6 @@
 #include "report/judge/expectation.h"
 #include "report/judge/flaw.h"
 #include "report/judge/overload.h"
-#include "report/judge/source_goal.h"
 #include "report/judge/time_goal.h"
 #include "report/stored/absence.h"
 #include "report/stored/final_losses.h"
@@ -196,12 +195,6 @@ static bool lacks_end(const Tuning *tuning, const Candidate *setting, const Expe
            unended_occurs(unended_of_runs(tuning->samples, row, goal->metric, first, setting->runs));
 }
 
-static bool lacks_source(const Tuning *tuning, const Candidate *setting, const Expect *goal)
-{
-    Estimate source_up = candidate_mean(tuning, setting, goal_source_metric(goal));
-    return source_up.count && goal_lacks_source(goal, source_up.least);
-}
-
 static Estimate cost_of(const Tuning *tuning, const Candidate *setting)
 {
     if (!tuning->of_key)
@@ -278,9 +271,6 @@ static bool lacks_crashes(const Tuning *tuning, const Candidate *setting)
 
 static const char *absence_of_goal(const Tuning *tuning, const Candidate *setting)
 {
-    if (setting->goal && lacks_source(tuning, setting, setting->goal))
-        return ABSENCE_SOURCE;
-
     guint v, p;
     if (!tuning_find_row(tuning, setting, &v, &p) || !setting->goal || setting->value.count)
         return NULL;
@@ -326,7 +316,7 @@ void candidate_judge(const Tuner *tuner, Candidate *setting)
             continue;
 
         setting->endless = lacks_end(tuner->tuning, setting, goal);
-        if (setting->endless || lacks_source(tuner->tuning, setting, goal)) {
+        if (setting->endless) {
             setting->state = CANDIDATE_MISSES;
             setting->goal = goal;
             setting->cases = (Estimate){ 0 };

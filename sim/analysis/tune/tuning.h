@@ -49,7 +49,7 @@ typedef struct {
     bool overloaded;         /* by the rule of report/judge/overload.h, whatever its state */
     bool endless;            /* it misses `goal`, because the period that it limits does not end in a run */
     bool few_crashes;        /* it is not proven, because too few runs have sampled a crash */
-    const char *absence;     /* why the runs lack deliveries to count (report/stored/absence.h); else NULL */
+    const char *absence;     /* why no run has a delivery to count (report/stored/absence.h); else NULL */
     bool needs_bound;        /* it has a goal of exactly 0 or 100 % whose value may depend on chance */
     const Expect *cut_goal;  /* an upper limit whose metric is only a lower bound; else NULL */
 } Candidate;

@@ -12,7 +12,6 @@ typedef struct {
     double share;               /* for a limit on a percentile: the share in time (time_goal.h); else NaN */
     const char *variant;        /* variant with the value `observed`; NULL if the expectation matches no variant */
     const char *point;          /* sweep point with the value `observed`, as JSON; NULL if `variant` is NULL */
-    bool lacks_source;          /* it fails only by the rule of source_goal.h */
     bool is_proven;             /* it holds, and no row leaves a doubt (proof.h) */
 } Verdict;
 
@@ -32,7 +31,6 @@ typedef struct {
     RowId row;
     Estimate observed;
     bool holds;
-    bool lacks_source; /* as in Verdict */
 
     /* What decides: the goal and `observed`, or else the share in time (time_goal.h). */
     bool is_of_share;

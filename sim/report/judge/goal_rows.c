@@ -4,7 +4,9 @@
 #include <math.h>
 
 #include "experiment/database/inventory.h"
+#include "report/judge/survivor_bias.h"
 #include "report/judge/proof.h"
+#include "report/stored/absence.h"
 #include "report/stored/lower_bound.h"
 
 bool expectation_is_goal(const Expect *expect)
@@ -27,28 +29,33 @@ static GPtrArray *goals_of(const Plan *plan)
     return goals;
 }
 
+bool goal_omits_publications(const Expect *goal, const Samples *samples, RowId row)
+{
+    int share = caveat_share(samples, goal->metric);
+    const char *metric = share < 0 ? goal->metric : samples_metric(samples, (guint)share);
+    return absence_affects(samples, row.variant, row.point, metric);
+}
+
 static GoalRow judge_goal(const Plan *plan, guint index, const Samples *samples, RowId row)
 {
     const Expect *goal = plan->expects->pdata[index];
     RowVerdict verdict = expectation_in_row(goal, samples, row);
     if (isnan(verdict.observed.value))
-        return (GoalRow){ OUTCOME_NO_VALUE, true, index, NAN };
+        return (GoalRow){ OUTCOME_NO_VALUE, true, index, NAN, false };
 
     bool is_proven = proof_in_row(goal, samples, &verdict);
-    if (verdict.lacks_source)
-        return (GoalRow){ OUTCOME_NO_SOURCE, true, index, NAN };
     if (!verdict.holds) {
         bool is_within_limit = expectation_holds(&verdict.goal, verdict.judged.value);
-        return (GoalRow){ is_within_limit ? OUTCOME_UNENDED : OUTCOME_MISSED, is_proven, index, NAN };
+        return (GoalRow){ is_within_limit ? OUTCOME_UNENDED : OUTCOME_MISSED, is_proven, index, NAN, false };
     }
 
     const char *share = expectation_share(goal, plan, samples, 0, 0); /* the same in all rows */
     double coverage = share ? samples_named(samples, row.variant, row.point, share).value : NAN;
     if (expectation_lacks_cases(goal, coverage))
-        return (GoalRow){ OUTCOME_MET_IN_PART, is_proven, index, coverage };
+        return (GoalRow){ OUTCOME_MET_IN_PART, is_proven, index, coverage, false };
 
     bool is_growing = latency_keeps_growing(samples, row, goal->metric);
-    return (GoalRow){ is_growing ? OUTCOME_MET_SO_FAR : OUTCOME_MET, is_proven, 0, NAN };
+    return (GoalRow){ is_growing ? OUTCOME_MET_SO_FAR : OUTCOME_MET, is_proven, 0, NAN, false };
 }
 
 static bool is_miss(const GoalRow *row)
@@ -91,6 +98,8 @@ void goal_rows_judge(const Plan *plan, Samples *samples)
         GoalRow all = judge_goal(&without_claims, 0, samples, row);
         for (guint goal = 1; goal < goals->len; goal++)
             all = combine(all, judge_goal(&without_claims, goal, samples, row));
+        for (guint goal = 0; goal < goals->len && !is_miss(&all); goal++)
+            all.omits_publications |= goal_omits_publications(goals->pdata[goal], samples, row);
         samples->goal_rows[i] = all;
     }
 }

@@ -10,8 +10,7 @@ typedef enum {
     OUTCOME_MET_SO_FAR,  /* by a latency that keeps growing under overload */
     OUTCOME_MET_IN_PART, /* by a metric that counts too few of its cases */
     OUTCOME_NO_VALUE,
-    OUTCOME_NO_SOURCE, /* the value is within the limit, but the stream has died (source_goal.h) */
-    OUTCOME_UNENDED,   /* the value is within the limit, but its period has not ended */
+    OUTCOME_UNENDED, /* the value is within the limit, but its period has not ended */
     OUTCOME_MISSED,
 } GoalOutcome;
 
@@ -20,9 +19,13 @@ typedef struct GoalRow {
     bool is_proven;
     guint goal;      /* index among the goals of that with this outcome; 0 for OUTCOME_MET and OUTCOME_MET_SO_FAR */
     double coverage; /* for OUTCOME_MET_IN_PART: the share of the cases; else NaN */
+    bool omits_publications; /* the goals are met, and goal_omits_publications() holds for one */
 } GoalRow;
 
 bool expectation_is_goal(const Expect *expect);
+
+/* True if the goal's metric leaves out publications of the row, because no source or no receiver was up. */
+bool goal_omits_publications(const Expect *goal, const Samples *samples, RowId row);
 
 /* Sets samples->goal_rows and goal_metrics.  expectation_judge() calls it. */
 void goal_rows_judge(const Plan *plan, Samples *samples);

@@ -11,7 +11,6 @@
 #include "report/judge/flaw.h"
 #include "report/judge/goal_rows.h"
 #include "report/judge/proof.h"
-#include "report/judge/source_goal.h"
 #include "report/judge/time_goal.h"
 #include "report/stored/account.h"
 #include "report/stored/headline.h"
@@ -180,19 +179,16 @@ static RowVerdict goal_verdict_at(const Stretch *stretch, const Expect *goal, gu
     return expectation_in_row(goal, stretch->out->study->samples, series_row(stretch->out->series, index));
 }
 
-/* True if the rows miss a limit on a percentile or lack a source, so that a share says by how much. */
+/* True if the rows miss a limit on a percentile, so that the share in time says by how much. */
 static bool names_share(const Sentence *sentence, const Stretch *stretch)
 {
     const GoalRow *first = verdict_at(stretch, stretch->first);
-    return first->outcome == OUTCOME_NO_SOURCE ||
-           (first->outcome == OUTCOME_MISSED && goal_counts_misses(goal_at(sentence, first->goal), sentence->samples));
+    return first->outcome == OUTCOME_MISSED && goal_counts_misses(goal_at(sentence, first->goal), sentence->samples);
 }
 
 static double distance_at(const Sentence *sentence, const Stretch *stretch, const Expect *goal, guint index)
 {
     RowVerdict verdict = goal_verdict_at(stretch, goal, index);
-    if (verdict.lacks_source)
-        return 1 - goal_source_up(goal, sentence->samples, verdict.row);
     return fabs(names_share(sentence, stretch) ? verdict.judged.value - verdict.goal.value
                                                : verdict.observed.value - goal->value);
 }
@@ -202,8 +198,6 @@ static char *value_at(const Sentence *sentence, const Stretch *stretch, guint go
     const Expect *expect = goal_at(sentence, goal);
     RowId row = series_row(stretch->out->series, index);
     RowVerdict verdict = goal_verdict_at(stretch, expect, index);
-    if (verdict.lacks_source)
-        return goal_source_text(expect, sentence->samples, row);
     if (names_share(sentence, stretch))
         return goal_share_text(expect, verdict.judged.value);
 
@@ -257,6 +251,11 @@ static bool is_unproven(const Samples *samples, RowId row)
     return !goal_row(samples, row)->is_proven;
 }
 
+static bool is_met_in_part_of_stream(const Samples *samples, RowId row)
+{
+    return goal_row(samples, row)->omits_publications;
+}
+
 /* A miss names the value of the missed goal, and a success those of all goals.  "Not met throughout" would seem to say
  * that it is met somewhere. */
 static void append_stretch(const Sentence *sentence, const Stretch *stretch)
@@ -277,6 +276,8 @@ static void append_stretch(const Sentence *sentence, const Stretch *stretch)
     }
 
     series_append_overload(stretch->out, stretch->first, stretch->end);
+    series_append_remark(stretch->out, stretch->first, stretch->end, is_met_in_part_of_stream,
+                         "only part of the stream");
     series_append_remark(stretch->out, stretch->first, stretch->end, is_unproven, "not proven");
     if (!is_clause)
         g_string_append_c(text, ')');
