@@ -64,6 +64,8 @@ EXCUSED = {  # rows and faults in which the protocol itself does not heal
     "plumtree": {"thin"},
     "gossip-scamp": {"restart", "crash", "churn"},
     "kademlia": {"crash"},
+    "scribe": {"part60"},  # Pastry does not join separated rings
+    "splitstream": {"part60"},
     "memberlist": {"part60"},
 }
 
