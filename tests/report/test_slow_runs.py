@@ -89,6 +89,13 @@ check(is_proven(**RARE), "but not a plain tree")
 RARE = {"failure": "kind = crash\nprobability = 2 %", "goal": limit("latency_p99_ms", 50)}
 check(not is_proven("--seed", 2, protocol=RECOVERS, **RARE), "crashed leaves do not show the cost of an outage")
 
+# The tree recovers every copy within seconds.  Without a late one, the share in time is the same in all runs.
+for what, failure, loss in (("losses", "kind = crash\ncount = 0", "1 %"),
+                            ("crashes", "kind = crash\ncount = 6\nat = 1 s", "0 %")):
+    options = "--set=workload.news.publications=30", f"--set=network.loss={loss}"
+    check(is_proven(*options, protocol=RECOVERS, failure=failure, goal=limit("latency_p99_ms", "1 h")),
+          f"runs that have recovered from many {what} prove a limit that no delivery comes near")
+
 # 1,400 independent deliveries prove 99.7 %, but ten runs that can each lose one of 14 receivers only 97.4 %.
 ALL = {"goal": limit("delivery_ratio", "99.5 %", "ge")}
 MANY = "--set=workload.news.publications=10"

@@ -89,7 +89,8 @@ static double unseen_event(const Exposure *exposure, double per_run, const Estim
         event = fmin(event, publication);
 
     /* If the runs show what the damage costs, assume one more run, twice as far below the mean as the worst. */
-    if (exposure->is_sampled && !estimate_is_constant(ratio) && !may_lack_relay(exposure, (double)ratio->count))
+    bool shows_cost = !estimate_is_constant(ratio) || exposure->shows_recovery;
+    if (exposure->is_sampled && shows_cost && !may_lack_relay(exposure, (double)ratio->count))
         event = fmin(event, fmax(2 * (ratio->value - ratio->least), receivers_hit(&exposure->risks) / per_run));
     return stops_publications(exposure, missed) ? fmax(event, publication * (1 - missed)) : event;
 }

@@ -64,6 +64,7 @@ typedef struct Exposure {
     bool may_delay_many;      /* chance decides whether it delays many receivers, or a relay that no copy overtakes */
     bool may_lack_move;       /* a rare timeout moves a client to another server, whose times the runs may not show */
     bool is_sampled;          /* all random damage recurs within a run, or is repaired, so the runs show its cost */
+    bool shows_recovery;      /* for a share in time: that cost is a delay, so it shows even if no arrival is late */
     bool may_have_bottleneck; /* a few links may be all that joins two parts of the overlay */
     bool loses_all;           /* the network has a loss of 100 %, and no link has its own */
     bool is_deterministic;    /* every seed gives the same deliveries */

@@ -300,6 +300,14 @@ static bool may_recover(const RunSet *runs)
     return runs_send_control(runs) && !has_value(settings_section(runs->setting, "protocol"), "recover", "no");
 }
 
+bool validity_shows_recovery(const Samples *samples, guint variant, guint point)
+{
+    StoredRow row = { samples, variant, point };
+    RunSet runs = runs_of(&row);
+    const char *damage = validity_of(samples, variant, point)->exposure.has_failures ? "repairs" : "dropped_loss";
+    return may_recover(&runs) && runs_total(&runs, damage).value >= FEWEST_EVENTS;
+}
+
 double validity_runs_for_time(const Samples *samples, guint variant, guint point, const char *metric, double limit)
 {
     StoredRow row = { samples, variant, point };

@@ -22,6 +22,9 @@ typedef struct Validity {
 /* The validity of a variant at a sweep point; it belongs to `samples`. */
 const Validity *validity_of(const Samples *samples, guint variant, guint point);
 
+/* True if the protocol recovers what an outage costs, and the runs have needed that several times. */
+bool validity_shows_recovery(const Samples *samples, guint variant, guint point);
+
 /* A rare run can be many times as slow as the others, by a factor that they do not show.  So the interval of a time
  * cannot allow for it.  Returns the replications that an upper limit on a time then needs; 0 if the runs are enough. */
 double validity_runs_for_time(const Samples *samples, guint variant, guint point, const char *metric, double limit);

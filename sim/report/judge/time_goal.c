@@ -6,7 +6,7 @@
 
 #include "core/declared.h"
 #include "core/metric_text.h"
-#include "report/interval/interval.h"
+#include "report/interval/validity.h"
 #include "report/judge/departures.h"
 #include "report/judge/expectation.h"
 #include "report/judge/survivor_bias.h"
@@ -73,6 +73,8 @@ Exposure goal_share_exposure(const Expect *goal, const Samples *samples, RowId r
     /* A ratio can be exact although the times are random. */
     Exposure exposure = samples_exposure(samples, row.variant, row.point, goal_as_share(goal).metric);
     exposure.is_deterministic &= row_is_deterministic(samples, row.variant, row.point);
+
+    exposure.shows_recovery = validity_shows_recovery(samples, row.variant, row.point);
     return exposure;
 }
 
