@@ -162,7 +162,9 @@ static char *guess_text(TraceFormat format)
                            "columns node, session_start, end", names[format]);
 }
 
-static Trace *load(const char *path, TraceFormat format, double unit, bool told, GError **error)
+typedef enum { QUIET, TOLD, IDENTIFY } LoadMode;
+
+static Trace *load(const char *path, TraceFormat format, double unit, LoadMode mode, GError **error)
 {
     g_auto(Text) text = { 0 };
     g_auto(TableSource) source = { 0 };
@@ -177,7 +179,7 @@ static Trace *load(const char *path, TraceFormat format, double unit, bool told,
     g_autoptr(GArray) up_first = g_array_new(FALSE, FALSE, sizeof(bool));
     g_autoptr(GHashTable) numbers = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
     TraceDraft draft = { .text = &text, .trace = trace, .up_first = up_first, .numbers = numbers, .error = error,
-                         .source = path, .unit = unit, .notes = notes, .roles = roles };
+                         .source = path, .unit = unit, .notes = notes, .roles = roles, .identifies = mode == IDENTIFY };
     trace->changes = g_array_new(FALSE, FALSE, sizeof(TraceChange));
     trace->reaches = g_array_new(FALSE, FALSE, sizeof(TraceReach));
     trace->format = format ? format : guess(&draft);
@@ -192,56 +194,19 @@ static Trace *load(const char *path, TraceFormat format, double unit, bool told,
     g_autofree char *cases = trace->names ? names_doubt_note(trace->names, trace->nodes) : NULL;
     g_autofree char *shown = cases ? error_text(cases) : NULL;
     if (shown) g_string_append_printf(notes, "%s%s", notes->len ? "; " : "", shown);
-    if (told) tell(&draft, assumed);
+    if (mode != QUIET) tell(&draft, assumed);
     else file_note(text.file, notes->str, roles->str);
     return g_steal_pointer(&trace);
 }
 
-char *trace_declared(const char *path, const char *file, const char *key, const char *title)
-{
-    g_auto(TableSource) source = { 0 };
-    table_source_parse(&source, path);
-    GString *text = g_string_new(NULL);
-    g_string_printf(text, "table(%s", file ? file : source.path);
-    for (guint i = 0; i < source.keys->len; i++)
-        g_string_append_printf(text, ", %s = %s", (char *)source.keys->pdata[i], (char *)source.values->pdata[i]);
-
-    g_string_append_printf(text, ", %s = %s)", key, title);
-    return g_string_free(text, FALSE);
-}
-
-/* Takes over the trace, which may be NULL. */
-static Trace *refuse_undeclared(Trace *trace, const char *path, GError **error)
-{
-    if (!trace || !trace->undeclared_start)
-        return trace;
-
-    g_autofree char *file = g_strdup(path);
-    table_source_strip(&file);
-    g_autofree char *uptimes = trace_declared(path, "FILE", "start", trace->undeclared_start);
-    g_autofree char *outages = trace_declared(path, "FILE", "outage_start", trace->undeclared_start);
-    g_autofree char *text = g_strdup_printf("%s: the rows can be uptimes or outages; for uptimes, write %s; for "
-                                            "outages, write %s", file, uptimes, outages);
-    g_autofree char *shown = error_text(text);
-    error_set(error, SIM_ERROR_UNKNOWN, "%s", shown);
-    trace_free(trace);
-    return NULL;
-}
-
-Trace *trace_load(const char *path, TraceFormat format, GError **error)
-{
-    return refuse_undeclared(load(path, format, 0, false, error), path, error);
-}
+Trace *trace_load(const char *path, TraceFormat format, GError **error) { return load(path, format, 0, QUIET, error); }
 
 Trace *trace_load_in(const char *path, TraceFormat format, double unit, GError **error)
 {
-    return refuse_undeclared(load(path, format, unit, true, error), path, error);
+    return load(path, format, unit, TOLD, error);
 }
 
-Trace *trace_identify(const char *path)
-{
-    return load(path, TRACE_GUESS, 0, true, NULL);
-}
+Trace *trace_identify(const char *path) { return load(path, TRACE_GUESS, 0, IDENTIFY, NULL); }
 
 void trace_free(Trace *trace)
 {
@@ -250,7 +215,8 @@ void trace_free(Trace *trace)
     g_array_unref(trace->reaches);
     g_free(trace->first_change);
     g_strfreev(trace->names);
-    g_free(trace->undeclared_start);
+    g_free(trace->as_uptimes);
+    g_free(trace->as_outages);
     g_free(trace->up_first);
     g_free(trace);
 }

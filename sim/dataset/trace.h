@@ -36,7 +36,7 @@ typedef struct {
     SimTime first, last;        /* start and end of the trace, ns */
     SimTime period;             /* the trace repeats after this time, ns; 0: it does not repeat */
     bool worded;                /* a list names its events by words, not by 0 and 1 */
-    char *undeclared_start;     /* see trace_identify(); else NULL */
+    char *as_uptimes, *as_outages;      /* NULL unless the rows can be either; then table(…) for each meaning */
     uint64_t lines;             /* number of lines with data */
 } Trace;
 
@@ -46,13 +46,8 @@ Trace *trace_load(const char *path, TraceFormat format, GError **error);
 /* Like trace_load(), but times without a unit have `unit`, in ns; 0: that of their title or format.
  * Also tells file_note() how long the trace lasts, and which unit was assumed. */
 Trace *trace_load_in(const char *path, TraceFormat format, double unit, GError **error);
-
-/* Like trace_load_in(), but also accepts a table whose rows can be uptimes or outages.  Then Trace.undeclared_start is
- * the title of their starts, and the changes have no meaning. */
+/* Like trace_load_in(), but also accepts rows that can be uptimes or outages.  Their changes have no meaning. */
 Trace *trace_identify(const char *path);
-
-/* Returns `path` as table(…) with one more choice, `key = title`.  `file` replaces the file, unless NULL.  Free it. */
-char *trace_declared(const char *path, const char *file, const char *key, const char *title);
 
 void trace_free(Trace *trace);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC(Trace, trace_free)

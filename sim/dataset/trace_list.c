@@ -506,17 +506,37 @@ static RowStates find_states(List *list)
     return ROWS_DOWN;
 }
 
+/* Returns table(…) with the user's choices, and with `key` for the column of the starts.  Free it. */
+static char *source_with(const List *list, const char *key)
+{
+    const TableSource *source = &list->table.source;
+    GString *text = g_string_new(NULL);
+    g_string_printf(text, "table(%s", list->draft->identifies ? source->path : "FILE");
+    for (guint i = 0; i < source->keys->len; i++)
+        g_string_append_printf(text, ", %s = %s", (char *)source->keys->pdata[i], (char *)source->values->pdata[i]);
+
+    g_autofree char *title = title_as_argument(list->table.titles[list->at[START]]);
+    g_string_append_printf(text, ", %s = %s)", key, title);
+    return g_string_free(text, FALSE);
+}
+
+static bool ask_for_states(const List *list)
+{
+    Trace *trace = list->draft->trace;
+    trace->as_uptimes = source_with(list, "start");
+    trace->as_outages = source_with(list, "outage_start");
+    return list->draft->identifies ||
+           sheet_fault(&list->table, SHEET_NONE, SIM_ERROR_UNKNOWN, list->draft->error,
+                       "the rows can be uptimes or outages; for uptimes, write %s; for outages, write %s",
+                       trace->as_uptimes, trace->as_outages);
+}
+
 static void describe_states(const List *list, RowStates states)
 {
     static const char *const readings[] = {
         "rows are read as uptimes", "rows are read as outages", "rows are read as uptimes or outages, by their state"
     };
     TraceDraft *draft = list->draft;
-    if (states == ROWS_UNKNOWN) {
-        draft->trace->undeclared_start = title_as_argument(list->table.titles[list->at[START]]);
-        return;
-    }
-
     draft->reading = readings[states];
     if (states == ROWS_UP && table_source_value(&list->table.source, "start"))
         draft->opposite = "for outages, write 'outage_start' in place of 'start' in table(FILE, …)";
@@ -693,8 +713,10 @@ static bool read_sessions(List *list)
         if (session->up && session->end == list->draft->trace->last) session->end = SIM_NEVER;
     }
 
-    describe_states(list, states);
     trace_intervals(list->draft, sessions);
+    if (states == ROWS_UNKNOWN) return ask_for_states(list);
+
+    describe_states(list, states);
     return true;
 }
 

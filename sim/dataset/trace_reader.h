@@ -15,6 +15,7 @@ typedef struct {
     const char *assumed;        /* the unit that was assumed for a time; NULL: none */
     const char *reading;        /* how up and down were told apart, if the file could mean the opposite; else NULL */
     const char *opposite;       /* how to get the opposite reading */
+    bool identifies;            /* for trace_identify() */
     GString *notes, *roles;     /* for file_note() */
 } TraceDraft;
 
