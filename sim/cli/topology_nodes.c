@@ -81,9 +81,10 @@ static ColumnUse likely_use(NodeTable *table, guint column)
     if (!sheet_has_numbers(&table->sheet, 0, column))
         return values->len < table->sheet.rows || title_match(title, "role") ? USE_SET : USE_NONE;
 
-    if (title_match(title, "download|downlink|downstream|down") && has_bandwidths(table, column, "Mbit/s"))
+    const char *unit = title_unit(title, UNIT_BANDWIDTH) ? NULL : "Mbit/s";
+    if (title_match(title, "download|downlink|downstream|down") && has_bandwidths(table, column, unit))
         return USE_DOWNLOAD;
-    if (has_bandwidths(table, column, title_match(title, "upload|uplink|up|bandwidth|speed") ? "Mbit/s" : NULL))
+    if (has_bandwidths(table, column, title_match(title, "upload|uplink|up|bandwidth|speed") ? unit : NULL))
         return USE_UPLOAD;
     return title_rank_weight(title) > TITLE_PART && has_weights(table, column) ? USE_WEIGHTS : USE_NONE;
 }

@@ -187,7 +187,9 @@ static bool read_law(const char *path, Unit unit, bool has_probes, Distribution 
         [UNIT_RATE] = rank_rate, [UNIT_SHARE] = rank_share, [UNIT_NONE] = rank_number,
     };
     SheetColumn wanted = { "values", "value", false, ranks[unit] };
-    const Sheet unread = { .takes_unit = unit != UNIT_NONE && unit != UNIT_SHARE, .has_probes = has_probes };
+    const Sheet unread = { .takes_unit = unit != UNIT_NONE && unit != UNIT_SHARE,
+                           .has_probes = has_probes,
+                           .ignored = "count|frequency|probability" };
     g_auto(Sheet) table = unread;
     guint column;
     if (!sheet_open(&table, path, 1, error) || !find_column(&table, &wanted, &column, error))

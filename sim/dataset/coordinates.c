@@ -73,19 +73,15 @@ static bool read_lines(const char *source, Text *text, const char **unit, GArray
         { "x coordinate", "x|xcoord|posx|xpos|coordx", false, NULL },
         { "y coordinate", "y|ycoord|posy|ypos|coordy", false, NULL },
     };
-    g_auto(Sheet) table = { 0 };
+    g_auto(Sheet) table = { .ignored = "z|height" };
     guint at[3];
     unify_separators(text);
     table_source_parse(&table.source, source);
     if (!sheet_read(&table, text, 2, error) || !sheet_columns(&table, wanted, 3, at, error)) return false;
-    for (guint c = 0; table.titles && c < table.width; c++) {
-        g_autofree char *key = title_key(table.titles[c], true);
+    for (guint c = 0; table.titles && c < table.width; c++)
         if ((c == at[1] || c == at[2]) && title_match(table.titles[c], LATITUDE_TITLES))
             return sheet_fault(&table, SHEET_NONE, SIM_ERROR_SYNTAX, error, "'%s' is in degrees, not in ms; use "
                                "latency = cities(FILE)", table.titles[c]);
-        if (strcmp(key, "z") == 0 || strcmp(key, "height") == 0)
-            sheet_note(&table, "the column '%s' is not used", table.titles[c]);
-    }
 
     double scales[2];
     find_scales(&table, at + 1, unit, scales);

@@ -73,7 +73,7 @@ static bool read_name(const Sheet *table, guint row, guint column, GHashTable *r
 
 NetworkClass *network_classes_named(const char *path, const Names *names, uint32_t *count, GError **error)
 {
-    g_auto(Sheet) table = { .takes_unit = true };
+    g_auto(Sheet) table = { .takes_unit = true, .ignored = "latency|delay|rtt|loss|jitter" };
     g_autoptr(GArray) classes = g_array_new(FALSE, FALSE, sizeof(NetworkClass));
     g_autoptr(GHashTable) rows = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
     guint at[COLUMNS];

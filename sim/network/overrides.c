@@ -93,7 +93,7 @@ LatencyOverride *network_overrides_named(const char *path, uint32_t nodes, const
         { "latency", "latency|delay|there|value", false, NULL },
         { "latency back", "back|reverse|return", true, NULL },
     };
-    g_auto(Sheet) table = { .takes_unit = true };
+    g_auto(Sheet) table = { .takes_unit = true, .ignored = "loss|jitter|bandwidth" };
     g_autoptr(GArray) list = g_array_new(FALSE, FALSE, sizeof(LatencyOverride));
     guint at[COLUMNS];
     if (!sheet_open(&table, path, 3, error) || !sheet_columns(&table, wanted, COLUMNS, at, error) ||

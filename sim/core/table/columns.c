@@ -403,5 +403,8 @@ bool sheet_columns(Sheet *table, const SheetColumn *wanted, guint count, guint *
         return false;
 
     sheet_note_choices(table, wanted, count, found, 0);
+    for (guint c = 0; table->ignored && table->titles && c < table->width; c++)
+        if (title_match(table->titles[c], table->ignored) > TITLE_PART && !is_taken(found, count, c))
+            sheet_note(table, "the column '%s' is not used", table->titles[c]);
     return true;
 }

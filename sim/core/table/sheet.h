@@ -39,6 +39,7 @@ typedef struct {
     bool guessed_column;     /* sheet_columns() gave one of several roles a column with an unknown title */
     TableSource source;      /* set by sheet_open(): what the user has chosen */
     bool takes_unit;         /* set it before sheet_columns() if the user may choose the unit of bare numbers */
+    const char *ignored;     /* titles, separated by |, whose columns users may expect to count; they get a note */
     bool has_probes;         /* the same if the values are measured latencies: the user may choose `zero` (probes.h) */
     bool has_texts;          /* set it before sheet_open() if a single column can have texts as its data */
     bool is_matrix;          /* set it before reading numbers if all columns have the same kind of value */

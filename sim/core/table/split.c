@@ -419,6 +419,25 @@ static void split_comment(Sheet *table, const Cursor *end)
     }
 }
 
+/* In Markdown, each table begins with its titles and a ruler, after a line without a bar. */
+static bool check_one_table(Text *text, Cursor c, GError **error)
+{
+    unsigned first = 0, rows = 0; /* the line of the first table; the rows and rulers since the last other line */
+    for (const char *end; *c.p; c.p = end + (*end == '\n'), c.line++) {
+        end = c.p + strcspn(c.p, "\n");
+        bool is_rule = is_ruler(c.p), ends_titles = is_rule && rows == 1;
+        if (ends_titles && first) {
+            text->line = c.line;
+            return text_fault(text, SIM_ERROR_SYNTAX, error,
+                              "the file has several tables, one here and one in line %u; keep only one", first);
+        }
+
+        first = ends_titles ? c.line : first;
+        rows = is_rule ? rows + ends_titles : memchr(c.p, '|', (size_t)(end - c.p)) ? rows + 1 : 0;
+    }
+    return true;
+}
+
 bool sheet_split(Sheet *table, guint least, GError **error)
 {
     Text *text = table->text;
@@ -430,6 +449,8 @@ bool sheet_split(Sheet *table, guint least, GError **error)
     if (!c.separator)
         c.separator = find_separator(c.p, least);
     table->separator = c.separator == BLANK_RUN ? ' ' : c.separator;
+    if (c.separator == '|' && !check_one_table(text, c, error))
+        return false;
 
     for (guint32 used = 0; next_line(&c);) {
         SheetRow row = { used, 0, c.line };

@@ -183,6 +183,8 @@ for title in "upload_MBps", "uploadMBps":
     equal(round(metric("latency_max_ms", f"network.upload=column({title})", "workload.news.size=1 MB",
                        "protocol.over=datagram", table=f"host,{title}\na,10\nb,10\n")), 110,
           f"{title} has bytes")
+check("note" not in banyan("topology", write("bytes.csv", "host,upload_MBps\na,10\nb,20\n")).stdout,
+      "topology finds no conflict with its unit")
 says(0, "upload = column(host_bandwidth_up)", "topology suggests such a column of a graph", "topology",
      write("net.gml", 'graph [ node [ id 0 host_bandwidth_up "10 Mibit" ] node [ id 1 host_bandwidth_up "2 Gibit" ] '
            "edge [ source 0 target 1 ] ]"))
