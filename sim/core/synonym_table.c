@@ -65,6 +65,7 @@ const KindSynonyms kind_synonyms[] = {
     { "failure", "free-rider", "nodes forward only some copies", "byzantine malicious" },
     { "failure", "link-cut", NULL, "cut link links link-failure cut-link cut-links disconnect" },
     { "failure", "loss", NULL, "drop packet-loss" },
+    { "failure", "link-cut", "links = 0->1 cuts one direction", "asymmetric-partition one-way-partition" },
     { "failure", "mute", NULL, "silent byzantine malicious black-hole censor" },
     { "failure", "partition", NULL, "split netsplit" },
     { "failure", "pause", NULL, "freeze hang stall gc" },
@@ -332,6 +333,10 @@ const WordAdvice word_advice[] = {
       "error-rate errors error-ratio error-probability failure-rate fail-rate" },
     { "rpc", NULL, "nested calls are not simulated, so add their time to 'service-time'; the number of calls is 'calls' in "
       "[rpc-client]", "calls nested nested-calls downstream depends-on backend" },
+    { "rpc-client", NULL, "the ejection of servers is not simulated; spread = least-request avoids slow and dead ones, "
+      "and 'retry-tokens' limits the retries", "ejection outlier outlier-detection circuit-breaker circuit-breaking" },
+    { "amqp-queue", NULL, "a limit on the deliveries of a message is not simulated; [queue] and [mq-queue] have "
+      "'backout-threshold'", "delivery-limit poison poison-message redelivery max-deliveries" },
     { "queue", NULL, NO_VISIBILITY_TIMEOUT },
     { "amqp-queue", NULL, NO_VISIBILITY_TIMEOUT },
     { "consumer", NULL, NO_VISIBILITY_TIMEOUT },

@@ -118,6 +118,13 @@ shows 0 '^ *delivery_ratio, a metric' "explain finds a metric by its words" "$BA
 shows 0 '^  bytes_per_byte, a metric' "and by a synonym" "$BANYAN" explain overhead
 shows 0 '^  session, a key of the failure churn' "explain finds a key by a synonym" "$BANYAN" explain uptime
 shows 0 '^  mesh-pull \(protocol\)' "and a kind" "$BANYAN" explain swarm
+for word in delivery-limit poison redelivery; do
+    shows 0 backout-threshold "explain knows '$word'" "$BANYAN" explain "$word"
+done
+for word in ejection outlier 'circuit breaker'; do
+    shows 0 'not simulated' "explain knows '$word'" "$BANYAN" explain "$word"
+done
+shows 0 '^  link-cut \(failure\)' "explain knows a cut of one direction" "$BANYAN" explain 'asymmetric partition'
 shows 0 'value +bandwidth$' "explain offers no distribution where none is allowed" "$BANYAN" explain overlay.rate
 check '[overlay]' 'kind = ring' 'nodes = 9' > /dev/null
 shows 2 'did you mean .*latency_p99_ms' "--metric names the metrics" "$BANYAN" run s.ini -o out --metric latency
