@@ -131,6 +131,34 @@ def server_queue():
     says(0, "All planned calls were completed", "which its remedy removes", "why", file, "--set=rpc.orders.threads=0")
 
 
+def full_queue():
+    """Ten items arrive within 10 ms, and take 2 s each.  There is room for four."""
+    senders = "[producer p]\nprocesses = shop\nto = {0}\ncount = 10\narrivals = 1 ms\n[consumer c]\n" \
+              "processes = office\nfrom = {0}\nack = manual\nservice-time = 2 s\n"
+    for limit, sections in (
+            ("queue.jobs.maxdepth", "[queue jobs]\nnode = 0\nmaxdepth = 4\n" + senders.format("jobs")),
+            ("mq-queue.m.jobs.maxdepth", "[qmgr m]\nnode = 0\n[mq-queue m.jobs]\nmaxdepth = 4\n"
+             + senders.format("jobs@m")),
+            ("rpc.jobs.capacity", "[rpc jobs]\nserver = office\nservice-time = 2 s\ntransport = stream\ncapacity = 4\n"
+             "[rpc-client p]\nprocesses = shop\nrpc = jobs\ncalls = 10\narrivals = 1 ms\nloop = open\n"
+             "deadline = 50 s\n")):
+        file = write("s.ini", HOSTS + sections)
+        trials = ask("why", file)["messaging"][0]["trials"]
+        equal([(trial["without"], trial["completed_ratio"]["p"]) for trial in trials], [([], 0.4), ([limit], 1)],
+              f"why lifts {limit}")
+    says(0, "without [rpc jobs] capacity (the queue was full)", "and names it", "why", file)
+    equal(ask("why", file, "--set=rpc.jobs.capacity=10", "--set=rpc-client.p.deadline=5 s")["messaging"][0]["trials"],
+          [], "but no limit that was not reached")
+
+
+def long_times():
+    """A message that waits for its consumer for 20 min, beside one that takes milliseconds."""
+    file = write("s.ini", HOSTS.replace("60 s", "30 min") + "[queue jobs]\nnode = 2\n[producer p]\nprocesses = shop\n"
+                 "to = jobs\ncount = 1\n[consumer c]\nprocesses = office\nfrom = jobs\nack = manual\n"
+                 "[variant quick]\n[variant slow]\nconsumer.c.service-time = 20 min\n")
+    says(0, "1,200 s", "compare writes a long time in seconds, also beside a short one", "compare", file)
+
+
 def acknowledgement_timeout():
     """Ten messages arrive at once, and take 2 s each.  After 15 s, seven are acknowledged."""
     file = write("s.ini", HOSTS + "[broker rabbit]\nnode = 2\nack-timeout = 15 s\n[amqp-queue rabbit.jobs]\n"
@@ -148,5 +176,7 @@ loss()
 drops()
 choice()
 server_queue()
+full_queue()
+long_times()
 acknowledgement_timeout()
 end()

@@ -3,7 +3,9 @@
 
 #include <math.h>
 
+#include "core/metric_text.h"
 #include "experiment/workers/budget.h"
+#include "registry.h"
 #include "report/stored/account.h"
 #include "report/stored/work.h"
 #include "report/summary/messaging.h"
@@ -119,9 +121,23 @@ const Scenario *shortfall_scenario(const Plan *plan, const ShortfallRow *row)
     return plan->scenarios[row->variant * plan->point_count + row->point];
 }
 
-/* Returns an Edit for each failure and each loss. */
-static GArray *removals_of(const Scenario *scenario)
+/* Appends an Edit for each limit at which a section has refused items. */
+static void add_reached_limits(const Shortfall *shortfall, const ShortfallRow *row, const Part *section,
+                               GArray *removals)
 {
+    const Variant *kind;
+    for (const MetricName *metric = model_of(section->variant->name, &kind)->metrics; metric && metric->name;
+         metric++) {
+        const char *key = metric_text(metric, METRIC_REFUSED_AT);
+        if (key && params_find(kind->params, key) && shortfall_count(shortfall, row, metric->name, section->name) > 0)
+            g_array_append_vals(removals, &(Edit){ kind->name, section->name, key, "0", false }, 1);
+    }
+}
+
+/* Returns an Edit for each failure, each loss and each limit that was reached. */
+static GArray *removals_of(const Shortfall *shortfall, const ShortfallRow *row)
+{
+    const Scenario *scenario = shortfall_scenario(shortfall->plan, row);
     GArray *removals = g_array_new(FALSE, FALSE, sizeof(Edit));
     for (guint i = 0; i < scenario->failures->len; i++) {
         const Part *failure = scenario->failures->pdata[i];
@@ -129,6 +145,8 @@ static GArray *removals_of(const Scenario *scenario)
     }
 
     suspect_add_losses(scenario, removals);
+    for (guint i = 0; i < scenario->models->len; i++)
+        add_reached_limits(shortfall, row, scenario->models->pdata[i], removals);
     return removals;
 }
 
@@ -164,7 +182,7 @@ static double known_mean(const double *values, guint count)
  * stored, so only they have their result. */
 static void trials_plan(const Shortfall *shortfall, ShortfallRow *row, double affordable)
 {
-    g_autoptr(GArray) removals = removals_of(shortfall_scenario(shortfall->plan, row));
+    g_autoptr(GArray) removals = removals_of(shortfall, row);
     if (!row->replications->len || !removals->len)
         return;
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* What `why` says about calls and messages: their final states (report/stored/account.h), the reasons for drops, and
- * the share that is completed without each failure and without loss.  The shortfall is the items that are not completed. */
+ * the share that is completed without each failure, loss and full queue.  The shortfall is the items that are not completed. */
 #pragma once
 #include "analysis/why/miss_table.h"
 

@@ -4,6 +4,7 @@
 
 #include "analysis/why/shortfall.h"
 #include "analysis/why/why_text.h"
+#include "registry.h"
 #include "report/format/json.h"
 #include "report/stored/account.h"
 #include "report/summary/messaging.h"
@@ -46,7 +47,9 @@ static char *trial_label(const ShortfallTrial *trial)
         return g_strdup(trial->removed->len ? "without all of these" : "no change");
 
     g_autofree char *title = suspect_title(&g_array_index(trial->removed, Edit, 0));
-    return g_strconcat("without ", title, NULL);
+    const Variant *kind;
+    bool is_limit = model_of(g_array_index(trial->removed, Edit, 0).section, &kind) != NULL;
+    return g_strconcat("without ", title, is_limit ? " (the queue was full)" : NULL, NULL);
 }
 
 /* ---- the screen ---- */
