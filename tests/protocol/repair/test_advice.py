@@ -11,7 +11,7 @@ from lab import HERE, SLOW, check, end, equal, write
 
 CURE, REALISM = True, False
 VALUE = r" = ([\w-]+(?: m?s\b)?)"
-followed = []
+followed = ["only while the nodes settled"]  # it needs a plug-in, so python/test_messages.py follows it
 
 
 def follow(finding, text, cures, *advice):
