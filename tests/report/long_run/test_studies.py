@@ -2,10 +2,12 @@
 """What ten runs state without a doubt is true in a thousand: the orders of `compare`, and the proven goals of `run`.
 
 Each study gets two more goals for each variant and metric.  The long run just misses one, and clearly meets the other.
+A limit on the p99 counts misses, so the long run also says whether it can be clear.
 Without "-m slow", one small study only shows that the judge can still read the answer.
 Other arguments name studies."""
 import collections
 import json
+import math
 import re
 import shutil
 import sys
@@ -32,6 +34,10 @@ TIME, TIME_MARGIN = "latency_p99_ms", 1.1
 SLOWEST_MARGIN = 2
 LEAST_CLEAR_SHARE = 0.85
 
+# A limit on the p99 asks that 99 % of the expected deliveries arrive in time, which leaves at most a point of margin.
+# Runs without an event leave room for so many of them, with a confidence of 95 %.
+UNSEEN_EVENTS = -math.log(0.025)
+
 totals = collections.Counter()
 
 
@@ -40,11 +46,32 @@ def has_rare_slow_runs(scenario, design):
     return delays_tree or "recover = yes" in design or "plumtree" in design
 
 
-def goals_on_level(kind, variant, limit, margin):
-    """A limit on a percentile is a goal on a share, so its level gets the margins of a share."""
+def may_lose_relay(scenario, design):
+    """Ten runs then need not prove a delivery ratio of 99 %, which any limit on the p99 includes."""
+    return "[failure " in scenario and ("recover = yes" in design or "plumtree" in design)
+
+
+def spread_of(mean, runs=RUNS, errors=5):
+    return errors * mean.error * (LONG / runs) ** 0.5
+
+
+def p99_is_clear(variant, share, runs, errors):
+    """True if 99 % arrive in time, even after so many standard errors of the runs, and one more lost receiver."""
+    receivers = long_mean("deliveries", variant).value / long_mean("publications", variant).value
+    return share.value - spread_of(share, runs, errors) - UNSEEN_EVENTS / (runs * receivers) >= 0.99
+
+
+def goals_on_time(kind, variant, limit, margin, keeps_p99=True):
+    """Where ten runs cannot prove the limit on the p99, they must prove it for a lower level.  Both are judged."""
     share = long_share(variant, limit)
-    clear = share.value - margin - 5 * share.error * (LONG / RUNS) ** 0.5
-    for name, level in (kind, clear), (f"missed-{kind}", share.value + 2 * share.error + 0.0005):
+    levels = {f"missed-{kind}": share.value + 2 * share.error + 0.0005}
+    if keeps_p99 and p99_is_clear(variant, share, RUNS, errors=2):
+        yield Goal(f"{kind}-{TIME}-{variant}", TIME, variant, False, limit)
+    else:
+        yield Goal(f"close-{kind}-{TIME}-{variant}", TIME, variant, False, limit)
+        levels[kind] = share.value - margin - spread_of(share)
+
+    for name, level in levels.items():
         if 0.01 < level < 1:
             yield Goal(f"{name}-{TIME}-{variant}", f"percentile({100 * level:.4f} %)", variant, False, limit)
 
@@ -58,20 +85,21 @@ def added_goals(scenario, variant):
         if mean and mean.value + 2 * mean.error + 0.0005 < 1:
             yield Goal(f"missed-{metric}-{variant}", metric, variant, True, mean.value + 2 * mean.error + 0.0005)
         if mean:
-            spread = 5 * mean.error * (LONG / RUNS) ** 0.5
-            yield Goal(f"clear-{metric}-{variant}", metric, variant, True, max(mean.value - margin - spread, 0))
+            clear = max(mean.value - margin - spread_of(mean), 0)
+            yield Goal(f"clear-{metric}-{variant}", metric, variant, True, clear)
 
     mean = long_mean(TIME, variant)
     if mean:
-        spread = 5 * mean.error * (LONG / RUNS) ** 0.5
         too_low = min(mean.value - 2 * mean.error, mean.value / MARGIN)
         yield Goal(f"missed-{TIME}-{variant}", TIME, variant, False, too_low)
 
-        yield from goals_on_level("clear", variant, mean.value * TIME_MARGIN + spread, margins["delivery_ratio"])
+        clear = mean.value * TIME_MARGIN + spread_of(mean)
+        yield from goals_on_time("clear", variant, clear, margins["delivery_ratio"])
         if has_rare_slow_runs(scenario, design):
             (slowest,), = query("long")(
                 "SELECT max(value) FROM outcome WHERE metric = 'latency_max_ms' AND variant = ?", variant)
-            yield from goals_on_level("far", variant, SLOWEST_MARGIN * slowest, margins["delivery_ratio"])
+            yield from goals_on_time("far", variant, SLOWEST_MARGIN * slowest, margins["delivery_ratio"],
+                                     keeps_p99=not may_lose_relay(scenario, design))
 
 
 def trial(seed, variants):
@@ -81,6 +109,17 @@ def trial(seed, variants):
     answer = read_answer(output("compare", "goals.ini", "trial", seed, "--replications", RUNS), variants)
     proven = {goal["name"] for goal in json.loads(done.stdout)["expectations"] if goal["proven"]}
     return answer, proven
+
+
+def check_default_runs(name, goals):
+    """What ten runs leave open, the default number proves."""
+    shutil.rmtree("trial", ignore_errors=True)
+    found = json.loads(output("run", "goals.ini", "trial", TRIALS + 1, "--replications", "auto", "--format", "json"))
+    runs = found["replications"]
+    clear = {goal.name for goal in goals if goal.metric == TIME and not goal.name.startswith("missed-")
+             and p99_is_clear(goal.variant, long_share(goal.variant, goal.limit), runs, errors=5)}
+    unproven = clear - {goal["name"] for goal in found["expectations"] if goal["proven"]}
+    check(not unproven, f"{name}: {runs} runs prove {len(clear)} clear limits on the p99", str(unproven))
 
 
 def judge(name, scenario, is_given):
@@ -107,6 +146,9 @@ def judge(name, scenario, is_given):
     check_wrong(wrong, TRIALS, name)
     check(max((unproven[goal] for goal in required), default=0) <= most_wrong(TRIALS),
           f"{name}: clear goals without a proof: {dict(unproven)}")
+    if SLOW:
+        check_default_runs(name, added)
+
     for kind, goals in ("clear", clear), ("required", required):
         totals.update({kind: TRIALS * len(goals), f"proven {kind}": sum(TRIALS - unproven[goal] for goal in goals)})
 
