@@ -13,6 +13,5 @@
 #define BETWEENNESS_WORK 2e9
 
 /* Sets score[v] to the betweenness of node v: the sum, over all ordered pairs of other nodes, of the share of their
- * shortest paths (in hops) that pass through v.  This takes about nodes * links steps.  The last
- * results are kept, because the points and variants of a study often have the same graph and stream. */
+ * shortest paths (in hops) that pass through v.  This takes about nodes * links steps.  Recent results are kept. */
 void graph_betweenness(const Graph *graph, Random *random, double *score);
