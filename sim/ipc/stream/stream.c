@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Connections, and the effects of host failures. */
+#include "core/cache.h"
 #include "ipc/stream/stream_private.h"
 
 enum { FIRST_PORT = 49152 };
@@ -118,6 +119,7 @@ Connection *end_find(Streams *all, uint64_t id)
 {
     if ((uint32_t)id >= all->ends->len) return NULL;
     Connection *end = all->ends->pdata[(uint32_t)id];
+    memory_fetch(end, sizeof *end);     /* with thousands of connections, none of it is in the cache */
     return end->id == id && end->state != END_FREE ? end : NULL;
 }
 
@@ -209,6 +211,7 @@ static void start(Ipc *ipc, void *state)
 static void arrive(void *state, Packet *packet)
 {
     Streams *all = state;
+    line_fetch(packet->content);
     Connection *end = end_find(all, packet->word);
     bool kept = false;
     if (packet->kind == KIND_SYN) connect_request(all, packet);
