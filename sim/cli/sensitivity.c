@@ -75,7 +75,7 @@ static uint32_t *own_runs(Plan *plan, uint32_t given)
  * the median latency, as long as a node is reached. */
 static guint usual_metric(const Samples *samples, const GArray *chosen, int at)
 {
-    guint subject = answer_subject(samples, chosen);
+    guint subject = choice_subject(samples, chosen);
     int latency = samples_find(samples->metrics, LATENCY);
     bool timed = latency >= 0 && samples_mean(samples, 0, (guint)MAX(at, 0), (guint)latency).count;
     return choice_varies(samples, subject) || !timed ? subject : (guint)latency;
@@ -101,7 +101,7 @@ static bool choose_question(Samples *samples, Sensitivity *sensitivity, GError *
     guint subject = first;
     if (!choice_varies(samples, first))
         subject =
-            reached >= 0 && choice_varies(samples, (guint)reached) ? (guint)reached : answer_subject(samples, chosen);
+            reached >= 0 && choice_varies(samples, (guint)reached) ? (guint)reached : choice_subject(samples, chosen);
 
     const char *json = samples_point(samples, choice_point(samples, subject));
     for (uint32_t p = 0; !point && p < plan->point_count; p++)

@@ -86,7 +86,7 @@ static bool is_overlay(Samples *samples, const PlotAsk *ask)
 
 static bool is_main_figure(Samples *samples, const PlotAsk *ask)
 {
-    return !ask->alternative && ask->make != plot_differences && is_informative(samples, ask);
+    return !ask->alternative && is_informative(samples, ask);
 }
 
 void plot_choice_list(GPtrArray *requests, Samples *samples)

@@ -131,3 +131,16 @@ guint plot_worst_point(Samples *samples, const GArray *points, guint variant)
     }
     return worst;
 }
+
+guint plot_main_point(Samples *samples)
+{
+    g_autoptr(GArray) points = g_array_new(FALSE, FALSE, sizeof(guint));
+    g_array_append_vals(points, samples->order, samples->points->len);
+    if (samples->variants->len == 1)
+        return plot_worst_point(samples, points, 0);
+
+    g_autoptr(GArray) variants = g_array_new(FALSE, FALSE, sizeof(guint));
+    for (guint v = 0; v < samples->variants->len; v++)
+        g_array_append_val(variants, v);
+    return plot_telling_point(samples, points, variants);
+}

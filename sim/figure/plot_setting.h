@@ -13,6 +13,9 @@ guint plot_telling_point(Samples *samples, const GArray *points, const GArray *v
 /* Returns the one of `points` at which the main metric of the variant is worst. */
 guint plot_worst_point(Samples *samples, const GArray *points, guint variant);
 
+/* Returns the sweep point of the default figures and of a report: the telling one, or the worst of the only variant. */
+guint plot_main_point(Samples *samples);
+
 /* Returns the metrics of [scenario] answer that have values.  Free with g_strfreev(). */
 char **plot_answer(Samples *samples);
 

@@ -59,8 +59,8 @@ echo 'at = 100 %' >> empty-point.ini
 shows 2 "100.*%.*another sweep point with 'at'" "a chosen point without any is named" "$BANYAN" plot empty-point.ini
 
 draw steady-churn
-equals "$(cells nodes-reached 1 'int($3)')" "$(awk -F , '$3 == "delivery_ratio" { print int(100 * $4) }' "$plots/../summary.csv")" \
-    "phases that only some runs have are not drawn"
+[ -s "$plots/summary.svg" ] && [ ! -e "$plots/nodes-reached.svg" ]
+outcome $? "phases that only some runs have are not drawn"
 
 draw constant
 [ -s "$plots/sent.svg" ] && ! grep -q sent list

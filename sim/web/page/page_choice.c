@@ -74,14 +74,13 @@ const SummaryColumn *page_find_column(const Summary *summary, const char *metric
     return NULL;
 }
 
-GArray *page_choose_metrics(Samples *samples, guint *start)
+GArray *page_choose_metrics(Samples *samples)
 {
     g_autoptr(GArray) chosen = choice_key_metrics(samples);
     if (!chosen->len)
         return NULL;
 
-    *start = answer_focus(samples, chosen).point;
-    put_first(samples, chosen, samples_metric(samples, answer_subject(samples, chosen)));
+    put_first(samples, chosen, samples_metric(samples, choice_subject(samples, chosen)));
     put_first(samples, chosen, headline_latency(samples));
     put_first(samples, chosen, "delivery_ratio");
     use_stand_ins(samples, chosen);

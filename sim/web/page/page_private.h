@@ -23,8 +23,8 @@ typedef struct {
 
 /* ---- the content, which is the same in all formats ---- */
 
-/* Returns Page.chosen, and sets Page.start; NULL if no run has a result. */
-GArray *page_choose_metrics(Samples *samples, guint *start);
+/* Returns Page.chosen; NULL if no run has a result. */
+GArray *page_choose_metrics(Samples *samples);
 
 /* Free the title. */
 char *page_title(const Samples *samples);
