@@ -245,8 +245,8 @@ Suspects *suspects_new(const World *world)
             change_read(all, world, &absence, transitions);
     }
 
-    for (guint i = 0; i < world->changes->list->len; i++)
-        change_read(all, world, &g_array_index(world->changes->list, Change, i), transitions);
+    FOR_CHANGES (change, world)
+        change_read(all, world, change, transitions);
     downtimes_fill(all->downtimes, transitions);
     downtimes_index(all, world->nodes);
     return all;

@@ -65,15 +65,13 @@ static bool is_endless(const World *world, const FailureRecord *record)
 static SimTime last_failure_time(const World *world)
 {
     SimTime last = -1;
-    for (guint i = 0; i < world->changes->list->len; i++) {
-        const Change *change = &g_array_index(world->changes->list, Change, i);
+    FOR_CHANGES (change, world) {
         const FailureRecord *record = record_of_change(world, change);
         if (!is_endless(world, record) && (record->counts || !record->is_off))
             last = MAX(last, change->time);
     }
 
-    for (guint i = 0; i < world->scenario->failures->len; i++) {
-        const FailureRecord *record = failure_record(world, i);
+    FOR_FAILURES (record, world) {
         if (record->is_off)
             continue;
 
@@ -91,8 +89,8 @@ static void failures_read(const World *world, FirstTry *first)
     first->failures_drain = last < 0 ? 0 : MAX(last + repair_patience(world) - last_publication(world), 0);
 
     first->has_churn = world->followers != NULL;
-    for (guint i = 0; i < world->scenario->failures->len; i++)
-        first->has_churn |= is_endless(world, failure_record(world, i));
+    FOR_FAILURES (record, world)
+        first->has_churn |= is_endless(world, record);
 
     if (world->changes->last_node_change > last_publication(world) + first->failures_drain)
         first->churn_drain = world->scenario->settings.drain;

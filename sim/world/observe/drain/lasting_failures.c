@@ -66,9 +66,7 @@ static void pauses_read(LastingFailures *lasting)
 static void cuts_read(LastingFailures *lasting)
 {
     const World *world = lasting->world;
-    const GArray *changes = world->changes->list;
-    for (guint i = 0; i < changes->len; i++) {
-        const Change *change = &g_array_index(changes, Change, i);
+    FOR_CHANGES (change, world) {
         bool separates = change->type == CHANGE_LINK || (change->type == CHANGE_PARTITION && !change->up);
         if (!separates || heals(lasting, change->failure))
             continue;

@@ -194,8 +194,7 @@ Outstanding outstanding_find(World *world)
     g_autofree uint64_t *reachable = NULL;
     Outstanding left = { 0 };
 
-    for (guint i = 0; i < world->publishing->due->len; i++) {
-        const PublicationState *publication = publication_due(world, i);
+    FOR_DUE (publication, world) {
         uint32_t index = (uint32_t)(publication - world->publications);
         if (!publication->counted)
             continue;
@@ -250,15 +249,12 @@ static void lacking_add(Lacking *lacking, const World *world, const PublicationS
 Lacking lacking_find(const World *world, SimTime until)
 {
     g_autofree uint64_t *reachable = nodes_reachable(world, world->now, until);
-    for (guint i = 0; i < world->changes->list->len; i++) { /* a node that is absent from the start has no healing */
-        const Change *change = &g_array_index(world->changes->list, Change, i);
+    FOR_CHANGES (change, world) /* a node that is absent from the start has no healing */
         if (change->type == CHANGE_NODE && change->up && change->time >= world->now && change->time <= until)
             bit_set(reachable, change->node);
-    }
 
     Lacking lacking = { 0 };
-    for (guint i = 0; i < world->publishing->due->len; i++) {
-        const PublicationState *publication = publication_due(world, i);
+    FOR_DUE (publication, world) {
         if (!publication->counted || publication->skipped)
             continue;
 

@@ -27,8 +27,7 @@ bool has_payload_in_flight(World *world)
 
 bool has_disturbances(const World *world)
 {
-    for (guint i = 0; i < world->changes->list->len; i++) {
-        const Change *change = &g_array_index(world->changes->list, Change, i);
+    FOR_CHANGES (change, world) {
         bool disturbs = change->type == CHANGE_PARTITION || change->type == CHANGE_DISTURBANCE;
         if (disturbs && record_of_change(world, change)->counts)
             return true;

@@ -18,11 +18,9 @@ static bool is_join(const GPtrArray *publications, NodeId node, const Period *st
 static void joins_count(World *world, uint32_t group)
 {
     g_autoptr(GPtrArray) publications = g_ptr_array_new();
-    for (guint i = 0; i < world->publishing->due->len; i++) {
-        PublicationState *state = publication_due(world, i);
+    FOR_DUE (state, world)
         if (state->public.group == group && state->counted && !state->skipped)
-            g_ptr_array_add(publications, &state->public);
-    }
+            g_ptr_array_add(publications, (gpointer)&state->public);
 
     const Periods *stays = &world->groups[group].subscriptions->stays;
     for (NodeId v = 0; v < world->nodes; v++) {

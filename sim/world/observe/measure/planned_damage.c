@@ -85,9 +85,7 @@ PlannedDamage planned_damage(const World *world, const FailureRecord *except)
     for (guint i = 0; i < absences->len && !except; i++)
         bit_set(damage.down, g_array_index(absences, NodeId, i));
 
-    const GArray *changes = world->changes->list;
-    for (guint i = 0; i < changes->len; i++) {
-        const Change *change = &g_array_index(changes, Change, i);
+    FOR_CHANGES (change, world) {
         if (change->up || record_of_change(world, change) == except)
             continue;
 

@@ -7,20 +7,19 @@
 
 static uint32_t crashes_of(const World *world, const FailureRecord *record, SimTime until)
 {
-    const GArray *changes = world->changes->list;
+    if (!record->candidates)
+        return 0;
+
     uint32_t crashes = 0;
-    for (guint i = 0; record->candidates && i < changes->len; i++) {
-        const Change *change = &g_array_index(changes, Change, i);
+    FOR_CHANGES (change, world)
         crashes += change->drawn && !change->up && change->time <= until && record_of_change(world, change) == record;
-    }
     return MIN(crashes, record->candidate_count);
 }
 
 double *set_risk_of_nodes(const World *world, SimTime until)
 {
     double *chances = g_new0(double, world->nodes);
-    for (guint i = 0; i < world->scenario->failures->len; i++) {
-        const FailureRecord *record = failure_record(world, i);
+    FOR_FAILURES (record, world) {
         uint32_t crashes = crashes_of(world, record, until);
         for (NodeId v = 0; crashes && v < world->nodes; v++)
             if (bit_get(record->candidates, v))

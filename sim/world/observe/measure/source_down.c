@@ -25,8 +25,7 @@ void source_down_report(World *world)
     g_autofree const Publication **latest = g_new0(const Publication *, world->scenario->workloads->len + 1);
     bool is_down = false;
     SimTime time = 0;
-    for (guint i = 0; i < world->publishing->due->len; i++) {
-        const PublicationState *publication = publication_due(world, i);
+    FOR_DUE (publication, world) {
         time = publication->public.published;
         if (!publication->skipped)
             latest[publication->workload] = &publication->public;

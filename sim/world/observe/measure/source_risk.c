@@ -102,8 +102,7 @@ double source_risk(const World *world)
     double total = 0;
     bool was_hit = false;
 
-    for (guint i = 0; i < world->changes->list->len; i++) {
-        const Change *change = &g_array_index(world->changes->list, Change, i);
+    FOR_CHANGES (change, world) {
         bool affects_messages = change->type == CHANGE_DISTURBANCE || change->type == CHANGE_PARTITION;
         if (change->up || !affects_messages || change->spares_sources || !(change->by_chance || sources_vary))
             continue;

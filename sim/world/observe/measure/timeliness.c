@@ -261,8 +261,8 @@ static bool may_fail_in_mid_stream(const World *world)
         return false;
 
     SimTime first = is_planned ? world->publications[0].public.published : world_origin(world);
-    for (guint i = 0; i < world->scenario->failures->len; i++)
-        if (failure_may_begin_within(failure_record(world, i), first, world->end))
+    FOR_FAILURES (record, world)
+        if (failure_may_begin_within(record, first, world->end))
             return true;
     return false;
 }

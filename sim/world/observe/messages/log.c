@@ -273,18 +273,13 @@ static bool counts_as_failure(const World *world, const Change *change)
 /* A failure at time 0 counts only if no other follows: it is often just the initial state of the network. */
 static void find_first_failure(const World *world, MessageLog *log)
 {
-    const GArray *changes = world->changes->list;
-    for (guint i = 0; i < changes->len && log->failure <= world_origin(world); i++) {
-        const Change *change = &g_array_index(changes, Change, i);
-        if (counts_as_failure(world, change))
+    FOR_CHANGES (change, world)
+        if (log->failure <= world_origin(world) && counts_as_failure(world, change))
             log->failure = change->time;
-    }
 
-    for (guint i = 0; i < changes->len; i++) {
-        const Change *change = &g_array_index(changes, Change, i);
+    FOR_CHANGES (change, world)
         if (counts_as_failure(world, change) && change->time == log->failure && change->node != NODE_NONE)
             bit_set(log->failed, change->node);
-    }
 }
 
 static void equal_messages_free(gpointer data)

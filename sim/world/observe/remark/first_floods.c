@@ -22,8 +22,7 @@ static void cost_add(Cost *cost, const PublicationState *publication)
 static void costs_sum(const World *world, bool per_source, Cost *all, Cost *first)
 {
     g_autofree uint64_t *has_tree = g_new0(uint64_t, world->words + 1);
-    for (guint i = 0; i < world->publishing->due->len; i++) {
-        const PublicationState *publication = publication_due(world, i);
+    FOR_DUE (publication, world) {
         if (publication->skipped)
             continue;
 

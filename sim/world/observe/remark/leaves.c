@@ -95,11 +95,9 @@ void remark_only_leaves(World *world, guint section)
 
     g_autofree uint64_t *victims = g_new0(uint64_t, world->words + 1);
     bool stops_nodes = false;
-    for (guint i = 0; i < world->changes->list->len; i++) {
-        const Change *change = &g_array_index(world->changes->list, Change, i);
+    FOR_CHANGES (change, world)
         if (!change->up && record_of_change(world, change) == record)
             stops_nodes |= mark_victims(world, change, victims);
-    }
     if (!stops_nodes || !spares_inner_nodes(world, victims))
         return;
 

@@ -27,10 +27,9 @@ static gint earliest_first(gconstpointer a, gconstpointer b)
 static GArray *failures_sorted(const World *world, SimTime reaction)
 {
     GArray *all = g_array_new(FALSE, FALSE, sizeof(Suspect));
-    for (guint i = 0; i < world->scenario->failures->len; i++) {
-        const GArray *outages = failure_record(world, i)->outages;
-        for (guint k = 0; outages && k < outages->len; k++) {
-            FailurePeriod period = g_array_index(outages, FailurePeriod, k);
+    FOR_FAILURES (record, world) {
+        for (guint k = 0; record->outages && k < record->outages->len; k++) {
+            FailurePeriod period = g_array_index(record->outages, FailurePeriod, k);
             SimTime length = period.end == SIM_NEVER ? 0 : MIN(period.end - period.begin, world_duration(world));
             Suspect failure = { period.begin, length, period.begin + MAX(length, reaction) };
             g_array_append_val(all, failure);
@@ -49,8 +48,7 @@ static SimTime longest_outage(const World *world, SimTime reaction)
     g_autofree guint *next = g_new0(guint, world->group_count); /* the first failure after a group's last publication */
 
     SimTime longest = 0;
-    for (guint i = 0; i < world->publishing->due->len; i++) {
-        const PublicationState *publication = publication_due(world, i);
+    FOR_DUE (publication, world) {
         SimTime time = publication->public.published;
         bool is_missed = publication->delivered < publication->expected;
         if (!publication->expected || !publication->counted)

@@ -83,11 +83,9 @@ void node_note_passed_gap(Node *self, const char *key, uint32_t publication)
 
 static bool separates_nodes(const World *world, const FailureRecord *record)
 {
-    for (guint i = 0; i < world->changes->list->len; i++) {
-        const Change *change = &g_array_index(world->changes->list, Change, i);
+    FOR_CHANGES (change, world)
         if (record_of_change(world, change) == record)
             return change->type == CHANGE_PARTITION || change->type == CHANGE_LINK;
-    }
     return false;
 }
 
@@ -95,8 +93,7 @@ static bool separates_nodes(const World *world, const FailureRecord *record)
  * Returns NULL if there is none. */
 static const FailurePeriod *past_separation(const World *world, SimTime first, SimTime last)
 {
-    for (guint i = 0; i < world->scenario->failures->len; i++) {
-        const FailureRecord *record = &world->changes->records[i];
+    FOR_FAILURES (record, world) {
         const FailurePeriod *period = &record->period;
         bool covers = period->begin <= first && last < period->end && period->end <= world->now;
         if (covers && !record->recurs && separates_nodes(world, record))
