@@ -161,18 +161,12 @@ bool draft_named_link(Draft *draft, const char *from, const char *to)
     return true;
 }
 
-/* Adds a link between two nodes, given by their text ids.  Also adds the nodes if they are new. */
-static void draft_mention_link(Draft *draft, const char *from, const char *to)
-{
-    NodeId a = draft_mention(draft, from);
-    draft_link(draft, a, draft_mention(draft, to));
-}
-
 void draft_typed_link(Draft *draft, const char *from, const char *to)
 {
     g_autofree char *a = name_tidy(from), *b = name_tidy(to);
     draft->typed = true;
-    draft_mention_link(draft, a ? a : from, b ? b : to);
+    NodeId first = draft_mention(draft, a ? a : from);
+    draft_link(draft, first, draft_mention(draft, b ? b : to));
 }
 
 static DraftColumn *add_column(GPtrArray *columns, const char *name, GArray *values)
@@ -183,11 +177,19 @@ static DraftColumn *add_column(GPtrArray *columns, const char *name, GArray *val
     return column;
 }
 
+DraftColumn *draft_column_named(const GPtrArray *columns, const char *name)
+{
+    for (guint i = 0; i < columns->len; i++)
+        if (strcmp(((DraftColumn *)columns->pdata[i])->name, name) == 0)
+            return columns->pdata[i];
+    return NULL;
+}
+
 /* Returns the column with this name, and creates it if necessary.  Returns NULL if there are too many columns. */
 static DraftColumn *find_column(Draft *draft, GPtrArray *columns, const char *name)
 {
-    for (guint i = 0; i < columns->len; i++)
-        if (strcmp(((DraftColumn *)columns->pdata[i])->name, name) == 0) return columns->pdata[i];
+    DraftColumn *known = draft_column_named(columns, name);
+    if (known) return known;
     if (columns->len < ATTRIBUTES_MOST) return add_column(columns, name, NULL);
     if (!draft->full) draft_note(draft, "more than %d attributes; the others are ignored", ATTRIBUTES_MOST);
     draft->full = true;

@@ -127,7 +127,7 @@ static inline void draft_link(Draft *draft, NodeId a, NodeId b)
 bool draft_id_link(Draft *draft, uint64_t from, uint64_t to);
 bool draft_named_link(Draft *draft, const char *from, const char *to);
 
-/* Like draft_mention_link(), but names that differ only in blanks or in the form of an accent are one name. */
+/* Also adds new nodes.  Names that differ only in blanks or in the form of an accent are one name. */
 void draft_typed_link(Draft *draft, const char *from, const char *to);
 
 /* Sets an attribute of the last node if `node` is true, else of the last link.  If the attribute already has a value,
@@ -157,6 +157,7 @@ void draft_default_weights(Draft *draft, DraftColumn *weights);
 
 /* Adds a column of numbers for the links.  Call draft_value() once per link and column. */
 DraftColumn *draft_column(Draft *draft, const char *name);
+DraftColumn *draft_column_named(const GPtrArray *columns, const char *name);    /* NULL: there is none */
 static inline void draft_value(DraftColumn *column, double value) { g_array_append_val(column->values, value); }
 void draft_note(Draft *draft, const char *format, ...) G_GNUC_PRINTF(2, 3);
 

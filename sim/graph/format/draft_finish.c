@@ -246,15 +246,12 @@ static void note_count(Draft *draft, uint64_t count, const char *what, const cha
  * such links for the latency within a node. */
 static void note_inner_latency(Draft *draft)
 {
-    for (guint c = 0; c < draft->columns->len; c++) {
-        const DraftColumn *column = draft->columns->pdata[c];
-        if (strcmp(column->name, "latency") != 0 || !column->texts) continue;
-        for (guint i = 0; i < column->texts->len; i++) {
-            if (draft->links.a[i] != draft->links.b[i] || !column->texts->pdata[i]) continue;
-            draft_note(draft, "latencies within a node are not used, for example %s in node %u",
-                       (char *)column->texts->pdata[i], draft->links.a[i]);
-            return;
-        }
+    const DraftColumn *column = draft_column_named(draft->columns, "latency");
+    for (guint i = 0; column && column->texts && i < column->texts->len; i++) {
+        if (draft->links.a[i] != draft->links.b[i] || !column->texts->pdata[i]) continue;
+        draft_note(draft, "latencies within a node are not used, for example %s in node %u",
+                   (char *)column->texts->pdata[i], draft->links.a[i]);
+        return;
     }
 }
 

@@ -88,11 +88,9 @@ static bool read_edges(Draft *draft, const Declared *declared, const XmlElement 
 /* The default weight is 1, and Gephi leaves it out. */
 static void add_default_weights(Draft *draft)
 {
-    for (guint c = 0; c < draft->columns->len; c++) {
-        const DraftColumn *column = draft->columns->pdata[c];
-        for (guint i = 0; strcmp(column->name, "weight") == 0 && i < draft->links.count; i++)
-            if (i >= column->texts->len || !column->texts->pdata[i]) draft_link_text(draft, i, "weight", "1");
-    }
+    const DraftColumn *column = draft_column_named(draft->columns, "weight");
+    for (guint i = 0; column && i < draft->links.count; i++)
+        if (i >= column->texts->len || !column->texts->pdata[i]) draft_link_text(draft, i, "weight", "1");
 }
 
 bool format_gexf(Draft *draft)

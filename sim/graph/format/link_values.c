@@ -139,22 +139,12 @@ static void note_overridden_title(const Reader *reader)
         file_note(reader->draft->text->file, shown, "");
 }
 
-static const DraftColumn *column_named(const Draft *draft, const char *title)
-{
-    for (guint i = 0; i < draft->columns->len; i++) {
-        const DraftColumn *column = draft->columns->pdata[i];
-        if (strcmp(column->name, title) == 0)
-            return column;
-    }
-    return NULL;
-}
-
 bool draft_keep_quantity(Draft *draft, const LinkQuantity *quantity)
 {
     g_autofree char *argument = title_as_argument(quantity->column);
     Reader reader = { .draft = draft, .quantity = quantity, .argument = argument };
     reader.unit = quantity->unit ? quantity->unit : unit_of_title(quantity->column, quantity->kind);
-    reader.column = column_named(draft, quantity->column);
+    reader.column = draft_column_named(draft->columns, quantity->column);
     if (!reader.column)
         return draft_fault(draft, "the file has changed while it was read; run the command again");
 

@@ -26,11 +26,6 @@ void departures_merge(DepartureTimes *into, const DepartureTimes *from)
         into->counts[i] += from->counts[i];
 }
 
-void departures_clear(DepartureTimes *departures)
-{
-    g_clear_pointer(&departures->counts, g_free);
-}
-
 static bool members_can_depart(const World *world)
 {
     for (uint32_t g = 0; g < world->group_count; g++)

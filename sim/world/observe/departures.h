@@ -13,7 +13,7 @@
 enum { DEPARTURE_STEP_BITS = 5, DEPARTURE_BUCKETS = 64 << DEPARTURE_STEP_BITS };
 
 typedef struct {
-    uint64_t *counts; /* for each bucket; NULL before the first departure */
+    uint64_t *counts; /* for each bucket; NULL before the first departure.  Free it */
 } DepartureTimes;
 
 /* The bucket of a time of at least 1 ns: its exponent as a double, and the first bits of its mantissa. */
@@ -37,7 +37,6 @@ static inline void departures_add(DepartureTimes *departures, SimTime time)
 void departures_add_late(World *world, const Publication *publication, NodeId member);
 
 void departures_merge(DepartureTimes *into, const DepartureTimes *from);
-void departures_clear(DepartureTimes *departures);
 
 /* Reports missed_by_departure, if members can depart. */
 void departures_report(const World *world, Report *report);

@@ -28,23 +28,6 @@ double *set_risk_of_nodes(const World *world, SimTime until)
     return chances;
 }
 
-double set_risk_behind(const World *world, const NodeId *senders, const uint32_t *below)
-{
-    double largest = 0;
-    for (guint i = 0; i < world->scenario->failures->len; i++) {
-        const uint64_t *candidates = failure_record(world, i)->candidates;
-        double sum = 0, relays = 0;
-        for (NodeId v = 0; candidates && v < world->nodes; v++) {
-            if (!bit_get(candidates, v) || !senders[v] || !below[v])
-                continue;
-            sum += below[v];
-            relays++;
-        }
-        largest = fmax(largest, sum / fmax(relays, 1));
-    }
-    return largest;
-}
-
 /* The hypergeometric chance that a draw of `crashes` candidates includes all neighbors. */
 static double chance_of_all_neighbors(const Graph *graph, NodeId node, const FailureRecord *record, uint32_t crashes)
 {

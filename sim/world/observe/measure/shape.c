@@ -8,6 +8,7 @@
 #include "protocol/fail.h"
 #include "world/availability.h"
 #include "world/features/sets.h"
+#include "world/histograms.h"
 #include "world/live/live_overlay.h"
 #include "world/modules.h"
 #include "world/observe/measure/rows.h"
@@ -171,9 +172,7 @@ static void in_degrees_report(World *world)
                 histogram_add(&histogram, degrees[v]);
         }
 
-        HistogramRow row = { .name = metric_in_part(world, "in_degree", part) };
-        for (uint32_t position = 0; histogram_next(&histogram, &position, &row.low, &row.high, &row.count);)
-            g_array_append_val(world->result->histograms, row);
+        histogram_store(world->result, metric_in_part(world, "in_degree", part), NULL, &histogram);
         histogram_clear(&histogram);
     }
 }

@@ -47,11 +47,6 @@ static void counts_prepare(World *world)
     world->watched.counts = true;
 }
 
-static void counts_divide(World *whole, World *shard)
-{
-    counts_prepare(shard);
-}
-
 static void counts_add(World *whole, World *shard)
 {
     for (uint32_t slot = 0; whole->observers.kind_counts && slot < MESSAGE_SLOTS; slot++) {
@@ -68,7 +63,7 @@ static void counts_free(World *world)
 
 const Module module_kind_counts = {
     .prepare = counts_prepare,
-    .divide = counts_divide,
+    .prepare_shard = counts_prepare,
     .add = counts_add,
     .free_shard = counts_free,
     .free = counts_free,

@@ -40,14 +40,6 @@ static bool is_root(const World *world, NodeId node)
     return world->topology->trees && world->topology->parents[0][node] == NODE_NONE;
 }
 
-static bool is_source(const World *world, NodeId node)
-{
-    for (uint32_t i = 0; i < world->publishing->source_count; i++)
-        if (world->publishing->source_nodes[i] == node)
-            return true;
-    return false;
-}
-
 /* True if the change stops a node. */
 static bool mark_victims(const World *world, const Change *change, uint64_t *victims)
 {
@@ -76,7 +68,7 @@ static bool spares_inner_nodes(const World *world, const uint64_t *victims)
             continue;
         if (bit_get(victims, v))
             return false;
-        has_inner_node = has_inner_node || world->publishing->source_count > 1 || !is_source(world, v);
+        has_inner_node |= world->publishing->source_count > 1 || world->publishing->source_nodes[0] != v;
     }
     return has_inner_node;
 }
