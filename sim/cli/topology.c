@@ -10,7 +10,7 @@
 #include "experiment/outputs.h"
 #include "graph/analyse.h"
 #include "graph/arrows.h"
-#include "graph/format/latency_unit.h"
+#include "graph/format/link_values.h"
 #include "graph/format/load.h"
 #include "graph/format/write.h"
 #include "graph/layout.h"

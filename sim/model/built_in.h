@@ -26,3 +26,10 @@ void model_store_histogram(ModelScope *scope, ModelLevel level, const char *name
 /* For build(): returns a random stream that depends on the name of the process, and not on the section.  So a caller and
  * a producer in two variants get the same one.  Each further call for a process returns another stream. */
 Random model_arrivals_random(ModelScope *scope, const Program *program);
+
+/* For report(): tells the user that a key of this section has decided the run.  The note changes no metric, and its text
+ * ends with what to do.  A section has at most one note per key. */
+void model_run_note(ModelScope *scope, const char *key, const char *format, ...) G_GNUC_PRINTF(3, 4);
+
+/* Returns a time of ipc_now() as users count it.  Free the text. */
+char *model_time_text(const ModelScope *scope, SimTime time);

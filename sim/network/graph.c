@@ -5,7 +5,7 @@
 
 #include "core/phrase.h"
 #include "graph/analyse.h"
-#include "graph/format/latency_unit.h"
+#include "graph/format/link_values.h"
 #include "graph/format/load.h"
 #include "graph/format/nodes.h"
 #include "graph/places.h"

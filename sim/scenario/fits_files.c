@@ -7,7 +7,7 @@
 #include "core/name_list.h"
 #include "core/table/sheet.h"
 #include "failure/churn.h"
-#include "graph/format/latency_unit.h"
+#include "graph/format/link_values.h"
 #include "graph/format/load.h"
 #include "scenario/node_names.h"
 #include "scenario/nodes/make.h"

@@ -1,5 +1,4 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-#include "dataset/inventory/host_list.h"
 
 #include <stdbool.h>
 #include <string.h>

@@ -3,7 +3,6 @@
 #include <string.h>
 
 #include "core/spelling.h"
-#include "dataset/inventory/host_list.h"
 #include "dataset/inventory/host_range.h"
 #include "dataset/inventory/inventory_private.h"
 

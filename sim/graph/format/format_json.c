@@ -15,9 +15,7 @@
 #include "core/table/from_yaml.h"
 #include "dataset/peer_lists.h"
 #include "graph/format/draft.h"
-#include "graph/format/json_arrows.h"
-#include "graph/format/json_lists.h"
-#include "graph/format/json_shape.h"
+#include "graph/format/json_reader.h"
 
 #define TEXT_FOR_LIST "'%s' is a text, but must be a list; write its items in brackets, as in [\"b\", \"c\"]"
 

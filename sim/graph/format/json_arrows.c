@@ -1,9 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-#include "graph/format/json_arrows.h"
+#include "graph/format/json_reader.h"
 
 #include <string.h>
-
-#include "graph/format/json_shape.h"
 
 static LinkWay way_of_member(JsonObject *object, const char *key)
 {

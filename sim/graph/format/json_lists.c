@@ -1,10 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-#include "graph/format/json_lists.h"
 
 #include <string.h>
 
 #include "dataset/peer_lists.h"
-#include "graph/format/json_shape.h"
+#include "graph/format/json_reader.h"
 
 /* True for a list with lists or nulls, and for an object with lists.  `value` may be NULL. */
 static bool is_nested(JsonNode *value)

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-#include "graph/format/json_shape.h"
+#include "graph/format/json_reader.h"
 
 #include <math.h>
 #include <string.h>

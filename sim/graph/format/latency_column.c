@@ -2,7 +2,7 @@
 /* Finds the link attribute of a graph file that probably has the latencies. */
 
 #include "core/table/sheet.h"
-#include "graph/format/latency_unit.h"
+#include "graph/format/link_values.h"
 #include "graph/format/load.h"
 #include "graph/places.h"
 

@@ -1,5 +1,4 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-#include "graph/format/latency_unit.h"
 
 #include <string.h>
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Reads a column of a graph file as the loss or bandwidth of each link. */
+/* Reads a column of a graph file as the loss or bandwidth of each link, and finds the units of its columns. */
 #pragma once
 #include "graph/format/load.h"
 
@@ -21,3 +21,15 @@ bool link_quantity_guess(const Topology *topology, TopologyFormat format, Unit k
 
 /* Returns the line for [network], such as "loss = link(loss, %)".  Free it. */
 char *link_quantity_line(const LinkQuantity *quantity);
+
+/* latency_unit.c: what a graph file says about the unit of its latencies. */
+
+/* Returns the unit at the end of a name such as "delay_ms" or "length (km)"; NULL if there is none. */
+const char *latency_unit_in_name(const char *name);
+
+/* Returns the note that the column's title or the format has another unit than `unit`; else NULL.  `unit` may be NULL.
+ * Free the text. */
+char *latency_unit_conflict(const Topology *topology, TopologyFormat format, const char *attribute, const char *unit);
+
+/* Replaces a guessed unit by the one that the format defines. */
+void link_advice_follow_format(LinkAdvice *advice, TopologyFormat format);

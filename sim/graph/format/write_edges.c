@@ -3,8 +3,8 @@
 #include <math.h>
 #include <string.h>
 
-#include "graph/format/latency_unit.h"
 #include "graph/format/load.h"
+#include "graph/format/link_values.h"
 #include "graph/format/write.h"
 #include "graph/places.h"
 

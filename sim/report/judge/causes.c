@@ -11,7 +11,7 @@
 #include "report/stored/row_facts.h"
 #include "report/stored/sweep.h"
 #include "world/features/note_topics.h"
-#include "world/observe/store_needed.h"
+#include "world/observe/measure/histogram_names.h"
 
 enum { MAX_CAUSES = 40, MAX_VARIANTS_NAMED = 8 };
 
@@ -24,7 +24,7 @@ enum { LOAD_TOPICS = G_N_ELEMENTS(load_topics), ADVICE_TOPIC = LOAD_TOPICS - 1 }
 typedef struct {
     const char *topic, *text;
     const char *reason; /* remarks on one topic are merged only if they agree in this; may be NULL */
-    double store_size;  /* see store_needed.h */
+    double store_size;  /* see HISTOGRAM_STORE_NEEDED */
     gint64 run;
     guint variant, point;
     bool row_overloaded, variant_overloaded;

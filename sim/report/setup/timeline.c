@@ -8,7 +8,7 @@
 #include "report/stored/settings.h"
 #include "report/setup/timeline.h"
 #include "scenario/ini.h"
-#include "world/observe/settle_messages.h"
+#include "world/observe/measure/histogram_names.h"
 
 #define TIME_TOLERANCE 1e-7 /* seconds; the times of a series are rounded to nanoseconds */
 

@@ -7,7 +7,7 @@
 #include "core/error.h"
 #include "core/file.h"
 #include "core/spelling.h"
-#include "graph/format/latency_unit.h"
+#include "graph/format/link_values.h"
 #include "network/file_links.h"
 #include "scenario/effect/effects.h"
 #include "scenario/node_names.h"

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-#include "world/observe/false_suspicions.h"
+#include "world/observe/drain/slow_contacts.h"
 
 #include <math.h>
 

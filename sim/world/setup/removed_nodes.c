@@ -4,7 +4,7 @@
 #include "scenario/sets/sets.h"
 #include "scenario/effect/effects.h"
 #include "world/features/note_topics.h"
-#include "world/features/section_remark.h"
+#include "world/features/notes.h"
 #include "world/setup/start.h"
 
 #define LEAVES_ONLY \

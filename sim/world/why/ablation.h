@@ -197,3 +197,29 @@ int ablation_delay_cause(const Ablation *ablation, uint32_t publication, NodeId 
 /* Returns the strongest suspect without which the node gets the publication, else the strongest; SUSPECT_NONE if none
  * matters. */
 int ablation_miss_cause(const Ablation *ablation, uint32_t publication, NodeId node);
+
+/* mechanism.c: classifies the misses of one watched run by mechanism.  It needs no trial, and looks only at copies,
+ * links and failures, so it works for every protocol.  docs/details/why.md has the whole rule. */
+
+/* Also fills `marks`, unless it is NULL. */
+Mechanisms mechanisms_classify(const Ablation *ablation, const MissMarks *marks);
+
+/* True if a cause can lead to the mechanism by which a run misses most deliveries, during the failure if it has any. */
+bool mechanisms_suggest(const Mechanisms *mechanisms, int cause);
+
+/* memo.c: the parts of WhyMemo that only the ablation uses. */
+
+/* The real run that why_prepare() has done.  memo_take_real() returns NULL, and frees it, if it is another run. */
+void memo_add_real(WhyMemo *memo, Ablation *ablation);
+Ablation *memo_take_real(WhyMemo *memo, const WhyRun *run);
+
+/* These belong to the publications of the question. */
+void memo_add_mechanisms(const WhyRun *run, const WhyQuestion *question, const Mechanisms *mechanisms);
+
+/* Returns a text that is equal for runs with equal settings, whether these are written or supplied.  drain = auto
+ * counts as its first try.  Free the text. */
+char *memo_settings(const Edited *edited, uint64_t seed);
+
+/* The findings of trials, under any key.  Large ones are kept only while there is room. */
+void memo_add_findings(WhyMemo *memo, const char *key, GByteArray *findings);
+GByteArray *memo_findings(const WhyMemo *memo, const char *key);

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Remembers what runs have shown.  The runs of the plan are known by their place in it, and changed runs by their
  * settings.  Only this process adds entries, in the order of its trials, so no answer depends on the workers. */
-#include "world/why/memo.h"
+#include "world/why/ablation.h"
 
 #include <inttypes.h>
 

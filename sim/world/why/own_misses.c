@@ -2,7 +2,6 @@
 /* Explains the misses that remain without disturbances.  Each numeric parameter of the protocol is doubled, then
  * quadrupled, and two new seeds confirm the most effective one.  If none helps, the same test is applied to the
  * limits and settings that are suspects for late deliveries. */
-#include "world/why/own_misses.h"
 
 #include <math.h>
 

@@ -3,8 +3,8 @@
 #include <string.h>
 
 #include "world/observe/measure/phases.h"
+#include "world/why/ablation.h"
 #include "world/why/blame.h"
-#include "world/why/mechanism.h"
 
 typedef struct {
     Culprit culprit;

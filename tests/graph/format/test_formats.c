@@ -2,8 +2,8 @@
 /* Files as other programs write them: each is detected, and has the expected nodes and links. */
 #include <string.h>
 
-#include "graph/format/json_shape.h"
 #include "graph/written.h"
+#include "graph/format/json_reader.h"
 
 /* "format: node node; a-b attribute=value …; …" with all links of the file. */
 static char *summary(const char *name, const char *text, gssize size)

@@ -10,7 +10,6 @@
 #include "world/kept.h"
 #include "world/live/live_overlay.h"
 #include "world/observe/drain/contact_tree.h"
-#include "world/observe/false_suspicions.h"
 #include "world/observe/drain/lasting_failures.h"
 #include "world/observe/drain/patience.h"
 #include "world/publications.h"

@@ -15,3 +15,7 @@ Awaited slow_contacts_find(World *world, const Outstanding *left, AwaitedTest *i
 
 /* The same for the members of a tree that could fetch from other parents, if the loss causes false suspicions. */
 Awaited accidental_contacts_find(World *world, const Outstanding *left, AwaitedTest *is_enough);
+
+/* false_suspicions.c: estimates how often per ns lost heartbeats would make some node of a tree leave its parent in a
+ * longer run.  Call it after a run of `tree` with repair. */
+double false_suspicions_rate(World *world);

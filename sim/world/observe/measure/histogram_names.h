@@ -1,6 +1,17 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* The names of the stored histograms of latencies. */
+/* The names of the stored histograms that reports and figures read. */
 #pragma once
+#include <stdint.h>
 
 #define HISTOGRAM_LATENCY "latency"               /* of the deliveries that delivery_ratio counts */
 #define HISTOGRAM_LATENCY_DURING "latency_during" /* the same for delivery_ratio_during; since 1.5.0 */
+
+/* A histogram with one value: the number of messages sent before time 0.  A run has it only if there were any. */
+#define HISTOGRAM_SETTLE_MESSAGES "settle_messages"
+
+/* A histogram with one value: the size that the note on a small store advises, as a count or in ns.  The note of the
+ * run with the largest stands for all. */
+#define HISTOGRAM_STORE_NEEDED "store_needed"
+
+/* The value if no safe size is enough. */
+#define STORE_NEEDED_UNSAFE (UINT64_C(1) << 62)

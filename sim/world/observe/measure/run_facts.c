@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-#include "world/observe/measure/run_facts.h"
+#include "world/observe/measure/phases.h"
 
 #include "world/observe/measure/determinism.h"
 #include "world/observe/remark/remarks.h"

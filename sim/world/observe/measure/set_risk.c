@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-#include "world/observe/measure/set_risk.h"
+#include "world/observe/measure/risk_parts.h"
 
 #include <math.h>
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* A period begins with a skipped publication, unless the last publisher of some workload is up.  It ends with the next
  * publication that is made, or else with the last one that is due. */
-#include "world/observe/measure/source_down.h"
+#include "world/observe/recorder.h"
 
 #include "scenario/quantity.h"
 #include "world/availability.h"

@@ -1,9 +1,10 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-#include "world/observe/measure/source_risk.h"
+#include "world/observe/measure/risk_parts.h"
 
 #include <math.h>
 
 #include "world/changes.h"
+#include "world/publications.h"
 #include "world/transport/cut.h"
 #include "world/transport/disturbance.h"
 

@@ -3,7 +3,7 @@
 #include "scenario/effect/effects.h"
 #include "world/changes.h"
 #include "world/features/note_topics.h"
-#include "world/features/section_remark.h"
+#include "world/features/notes.h"
 #include "world/observe/remark/remarks.h"
 #include "world/publications.h"
 #include "world/transport/disturbance.h"

@@ -2,10 +2,10 @@
 /* A store that is too small loses the oldest publications of an outage.  So a failure is a suspect if the first
  * publication to some group after its start is missed.  Each miss is attributed to the earliest suspect that is still in
  * force, and the longest of those decides the demand.  Other failures have no say. */
-#include "world/observe/remark/stores.h"
 
 #include "scenario/effect/timers.h"
 #include "world/failure_record.h"
+#include "world/observe/remark/remarks.h"
 #include "world/origin.h"
 #include "world/publications.h"
 

@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The note that a store for recovery was too small.  A node gives the finding, and the end of the run adds the advice. */
-#include "world/observe/remark/stores.h"
 
 #include "protocol/built_in.h"
 #include "protocol/note.h"
@@ -11,8 +10,8 @@
 #include "world/availability.h"
 #include "world/changes.h"
 #include "world/features/note_topics.h"
+#include "world/observe/measure/histogram_names.h"
 #include "world/observe/remark/remarks.h"
-#include "world/observe/store_needed.h"
 #include "world/origin.h"
 #include "world/publications.h"
 

@@ -1,8 +1,11 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Decides which shape of a graph a value in JSON has, if any. */
+/* The parts of the reader of JSON and YAML (format_json.c). */
 #pragma once
 
 #include "core/table/json.h"
+#include "graph/format/draft.h"
+
+/* json_shape.c: decides which shape of a graph a value in JSON has, if any. */
 
 #define JSON_SHAPES \
     "write {\"nodes\": […], \"links\": [{\"source\": …, \"target\": …}]}, a list of such links, " \
@@ -54,3 +57,20 @@ const char *json_wrapped_key(JsonObject *object);
 
 /* Returns the items of a list, or the values of an object; else NULL.  Free the list. */
 GList *json_values(JsonNode *node);
+
+/* json_arrows.c: what a graph in JSON says about the directions of its links. */
+
+/* Takes the default direction from a graph, or from an object that wraps one.  `object` may be NULL. */
+void json_read_graph_way(Draft *draft, JsonObject *object);
+
+/* Takes the direction of the last link from its object, which may be NULL. */
+void json_read_link_way(Draft *draft, JsonObject *link);
+
+/* json_lists.c: applies the rules of peer_lists.h to the lists in JSON and YAML. */
+
+/* Returns false if each value is one node.  Adds the note, and replaces nested lists of nodes by flat ones.
+ * `values` has a JsonNode or NULL for each owner. */
+bool json_lists_settle(Draft *draft, const GPtrArray *owners, const GPtrArray *values, const char *title);
+
+/* The same for the peers of `nodes`, but only if some are nested.  Returns false if it has changed nothing. */
+bool json_lists_flatten_peers(Draft *draft, const GPtrArray *ids, const GPtrArray *nodes);
