@@ -53,7 +53,7 @@ static uint64_t matrix_rows(const Pajek *pajek) { return pajek->first_mode ? paj
 static bool check_matrix(Pajek *pajek)
 {
     return pajek->part != MATRIX || pajek->row == matrix_rows(pajek) ||
-           draft_fault(pajek->draft, "the file ends before the last row of the matrix");
+           draft_fault(pajek->draft, "the matrix ends before its last row");
 }
 
 static bool skip_line(Pajek *pajek, char *line) { return true; }
@@ -83,6 +83,7 @@ static bool start_part(Pajek *pajek, char *line)
                (count < 3 || !g_ascii_isdigit(*fields[2]) ||
                 draft_read_count(pajek->draft, fields[2], "number of vertices", pajek->count, &pajek->first_mode));
     if (pajek->part == BEFORE) return vertices_missing(pajek, line);
+    if (!check_matrix(pajek)) return false;
     pajek->row = 0;
     for (pajek->part = ARCS; pajek->part <= MATRIX; pajek->part++)
         if (g_ascii_strcasecmp(fields[0], names[pajek->part]) == 0) return true;
