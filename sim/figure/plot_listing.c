@@ -3,7 +3,6 @@
 #include <string.h>
 
 #include "figure/plot_parts.h"
-#include "report/stored/settings.h"
 
 enum {
     MAX_LISTED = 6, /* without publications, where no summary says most of it */
@@ -60,8 +59,7 @@ static bool adds_to_summary(Samples *samples, const PlotAsk *ask)
     if (plot_summary_shows(samples, ask->y) && !ask->curves && ask->make != plot_sections)
         return plot_summary_points(samples) < samples->points->len;
 
-    const char *answer = settings_of_experiment(samples, "answer");
-    g_auto(GStrv) asked = parse_list(answer ? answer : "");
+    g_auto(GStrv) asked = plot_answer(samples);
     g_auto(GStrv) shown = parse_list(ask->y);
     bool has_parts = ask->curves || ask->make == plot_sections;
     for (char **metric = asked; *metric; metric++) {
@@ -94,15 +92,14 @@ void plot_choice_list(GPtrArray *requests, Samples *samples)
     Listing listing = { requests, 0, samples };
     list(&listing, is_summary);
 
-    guint summaries = listing.listed;
-    if (summaries) {
+    if (listing.listed) {
         list(&listing, is_latency_cdf);
         list(&listing, adds_to_summary);
         list(&listing, shows_declared);
         list(&listing, is_overlay);
     } else {
         list(&listing, is_main_figure);
-        listing.listed = CLAMP(listing.listed, summaries + 1, summaries + MAX_LISTED);
+        listing.listed = CLAMP(listing.listed, 1, MAX_LISTED);
     }
 
     for (guint i = 0; i < requests->len; i++) {

@@ -9,10 +9,8 @@
 
 int plot_metric(Samples *samples, const char *name)
 {
-    int metric = samples_find(samples->metrics, name);
-    double least, most;
-    if (metric >= 0 && samples_extremes(samples, (guint)metric, &least, &most))
-        return metric;
+    if (samples_has_value(samples, name))
+        return samples_find(samples->metrics, name);
     return query_fail(samples, SIM_ERROR_RESULT, "no run has a value of the metric '%s'", name), -1;
 }
 
@@ -63,11 +61,9 @@ char **plot_answer(Samples *samples)
     const char *answer = settings_of_experiment(samples, "answer");
     g_auto(GStrv) names = parse_list(answer ? answer : "");
     g_autoptr(GStrvBuilder) known = g_strv_builder_new();
-    for (guint i = 0; names[i]; i++) {
-        int metric = samples_find(samples->metrics, names[i]);
-        double least, most;
-        if (metric >= 0 && samples_extremes(samples, (guint)metric, &least, &most)) g_strv_builder_add(known, names[i]);
-    }
+    for (guint i = 0; names[i]; i++)
+        if (samples_has_value(samples, names[i]))
+            g_strv_builder_add(known, names[i]);
     return g_strv_builder_end(known);
 }
 

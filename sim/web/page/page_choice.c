@@ -3,7 +3,6 @@
 #include "figure/plot_parts.h"
 #include "report/answer/answer.h"
 #include "report/stored/headline.h"
-#include "report/stored/settings.h"
 #include "web/page/page_private.h"
 
 enum { LEADING_METRICS = 3 }; /* delivery ratio, latency and cost */
@@ -21,14 +20,13 @@ static void put_first(const Samples *samples, GArray *chosen, const char *name)
 }
 
 /* The total of messages follows from the messages per delivery.  The load of the busiest sender does not. */
-static void show_busiest_sender(const Samples *samples, GArray *chosen)
+static void show_busiest_sender(Samples *samples, GArray *chosen)
 {
     if (!headline_has(samples, "out_degree_max") || !headline_has(samples, "delivery_ratio"))
         return;
 
-    const char *answer = settings_of_experiment(samples, "answer");
-    g_auto(GStrv) asked = parse_list(answer ? answer : "");
-    bool keeps_total = g_strv_contains((const char *const *)asked, "messages");
+    g_auto(GStrv) asked = plot_answer(samples);
+    bool keeps_total = plot_has(asked, "messages");
     for (guint i = chosen->len; i-- > 1;) {
         const char *metric = samples_metric(samples, g_array_index(chosen, guint, i));
         if (g_str_equal(metric, "out_degree_max") || (g_str_equal(metric, "messages") && !keeps_total))
