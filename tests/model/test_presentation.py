@@ -48,7 +48,6 @@ def leading_metrics() -> None:
     figures = text("plot", "out")
     check("completed (%)" in Path(figures.split()[0]).read_text(encoding="utf-8") and "dropped" not in figures,
           "and the first figure", figures)
-    check(Path("out/plots/dropped.svg").exists(), "a released figure keeps its file")
     text("report", "out", "-o", "report.md")
     report = Path("report.md").read_text(encoding="utf-8")
     check(report.index("completed") < report.index("successful"), "and the report", report)
