@@ -7,7 +7,6 @@
 #include <string.h>
 
 #include "cli/bench.h"
-#include "cli/bench_experiment.h"
 #include "cli/plugin.h"
 #include "core/compare.h"
 #include "core/suggest.h"

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The standard workloads of `bench`, and how it measures them. */
 #pragma once
+#include <json-glib/json-glib.h>
 #include "scenario/scenario.h"
 #include "world/result.h"
 
@@ -49,3 +50,7 @@ bool bench_measure(const BenchTask *task, BenchResult *out, GError **error);
 
 /* Returns the expected memory of the run in bytes; 0 if the scenario has an error. */
 uint64_t bench_estimate(const BenchTask *task);
+
+/* Measures the experiment, adds its figures to `results`, and prints them in `format`: table, lines or none.  If
+ * `nodes` or `replications` is 0, uses the default. */
+bool bench_experiment(uint32_t nodes, uint32_t replications, const char *format, JsonArray *results, GError **error);

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-#include "cli/bench_experiment.h"
+/* The workload `experiment` of `bench`: many small runs, measured as a whole command. */
+#include "cli/bench.h"
 
 #include <string.h>
 #include <sys/resource.h>

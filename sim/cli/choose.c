@@ -91,7 +91,7 @@ static bool conclude(const Choice *choice, const Experiment *experiment, GError 
         question_print(choice_json(choice));
     else
         print_answer(choice, experiment->directory);
-    question_notes(notes, NULL);
+    print_notes(notes, NULL);
     if (choice->meeting)
         return conclude_strictly(choice, error);
 
@@ -133,8 +133,8 @@ static bool run(char **arguments, GError **error)
     g_autoptr(Question) question = stream_question_read(arguments[0], experiment.overrides, SHORT_IS_STREAM, error);
     if (!question || !warnings_of_plan(question->written, error))
         return false;
-    question_notes(question->written->notes, NULL);
-    question_notes(question->notes, NULL);
+    print_notes(question->written->notes, NULL);
+    print_notes(question->notes, NULL);
 
     g_autofree char *place =
         directory ? g_strdup(directory) : g_strconcat("results/", question->written->stem, "-choose", NULL);

@@ -5,6 +5,7 @@
 #include "cli/plugin.h"
 #include "cli/words.h"
 #include "core/suggest.h"
+#include "report/format/layout.h"
 #include "scenario/metrics.h"
 
 static void list_metrics(void)
@@ -70,16 +71,13 @@ static const struct { const char *name, *summary; void (*print)(void); } others[
 static void list_names(const Category *category)
 {
     enum { WIDTH = 80, INDENT = 2 };
-    g_autoptr(GString) line = g_string_new("");
-    for (guint i = 0; category->variants[i]; i++) {
-        const char *name = category->variants[i]->name;
-        if (line->len && INDENT + line->len + strlen(" ,") + strlen(name) > MIN(words_columns, WIDTH)) {
-            g_print("%*s%s\n", INDENT, "", line->str);
-            g_string_truncate(line, 0);
-        }
-        g_string_append_printf(line, "%s%s%s", line->len ? " " : "", name, category->variants[i + 1] ? "," : "");
-    }
-    g_print("%*s%s\n", INDENT, "", line->str);
+    g_autoptr(GString) names = g_string_new("");
+    for (guint i = 0; category->variants[i]; i++)
+        g_string_append_printf(names, "%s%s", i ? ", " : "", category->variants[i]->name);
+
+    g_autoptr(GPtrArray) lines = layout_wrap(names->str, MIN(words_columns, WIDTH) - INDENT);
+    for (guint i = 0; i < lines->len; i++)
+        g_print("%*s%s\n", INDENT, "", (char *)lines->pdata[i]);
 }
 
 /* Metrics are too many for one screen. */

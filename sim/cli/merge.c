@@ -9,7 +9,6 @@
 #include "experiment/merge.h"
 #include "experiment/numbering.h"
 #include "report/export.h"
-#include "report/export_percentiles.h"
 #include "report/stored/query.h"
 #include "report/stored/repeat.h"
 
@@ -68,7 +67,7 @@ static bool conclude(Samples *samples, const Plan *plan, const GArray *verdicts,
     GError *of_scenario = NULL, *of_expectations = NULL;
     g_auto(Inventory) inventory = inventory_read(samples->db);
     (void)warnings_of_plan(plan, &of_scenario);
-    for (guint i = 0; i < plan->notes->len; i++) g_printerr("note: %s\n", (char *)plan->notes->pdata[i]);
+    print_notes(plan->notes, NULL);
     if (inventory.first > plan->first_replication)
         g_printerr("note: the merged results begin with replication %" G_GUINT64_FORMAT ", not %u; is a directory "
                    "missing?\n", inventory.first, plan->first_replication);

@@ -5,7 +5,6 @@
 #include <stdio.h>
 
 #include "cli/home.h"
-#include "cli/plugin_python.h"
 #include "core/path.h"
 #include "registry/plugins.h"
 #include "scenario/effect/declarations.h"

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-#include "cli/plugin_python.h"
+/* Loads a plug-in that is a Python file. */
+#include "cli/plugin.h"
 
 #include <dlfcn.h>
 

@@ -155,6 +155,13 @@ void print_screen(const Document *document)
     fputs(text, stdout);
 }
 
+void print_notes(const GPtrArray *notes, const char *subject)
+{
+    (void)fflush(stdout);
+    for (guint i = 0; i < notes->len; i++)
+        g_printerr("note: %s%s%s\n", subject ? subject : "", subject ? ": " : "", (char *)notes->pdata[i]);
+}
+
 static bool is_format(const PrintOrder *order, const char *format)
 {
     return strcmp(order->format ? order->format : "table", format) == 0;
@@ -220,7 +227,7 @@ static bool print_data(Samples *samples, const GArray *verdicts, const PrintOrde
     if (is_format(order, "none")) return true;
 
     g_autofree char *text =
-        is_format(order, "json") ? export_json_of(samples, chosen, verdicts) : export_csv_of(samples, chosen);
+        is_format(order, "json") ? export_json(samples, chosen, verdicts) : export_csv(samples, chosen);
     print_text(text, order);
     return true;
 }
@@ -243,7 +250,7 @@ static bool print_results(Samples *samples, const GArray *verdicts, const PrintO
         g_autoptr(Summary) summary = summary_new(samples);
         g_autoptr(Document) document = summary_document(summary, verdicts, order->results, order->files);
         print_document(document, order, samples, FORM_TEXT);
-        warnings_of_summary(summary);
+        warnings_print(summary->notices);
         return true;
     }
 
@@ -272,7 +279,8 @@ bool print_judged(const Plan *plan, Samples *samples, const GArray *verdicts, co
     print_violations(samples, plan, verdicts, is_format(order, "table"));
     if (!verdicts) return true;
 
-    warnings_of_expectations(plan, samples, verdicts);
+    g_autoptr(GPtrArray) notes = expectation_notes(plan, samples, verdicts);
+    print_notes(notes, NULL);
     GError *broken = expectation_error(plan, samples, verdicts);
     if (!broken) return true;
     fflush(stdout);

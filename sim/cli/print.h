@@ -29,6 +29,17 @@ typedef struct {
     { "update", 0, 0, G_OPTION_ARG_NONE, &(flag), \
       "move the results of another version or scenario file to earlier/", NULL }
 
+/* The options for a scenario, with the variable that gets their value. */
+/* clang-format off */
+#define SET_OPTION(values) \
+    { "set", 0, 0, G_OPTION_ARG_FILENAME_ARRAY, &(values), \
+      "set a key of the scenario; may be repeated", "section.key=value" }
+#define SEED_OPTION(value) { "seed", 0, 0, G_OPTION_ARG_STRING, &(value), "the same as --set scenario.seed=N", "N" }
+#define JOBS_OPTION(value) \
+    { "jobs", 'j', 0, G_OPTION_ARG_STRING, &(value), \
+      "number of worker processes (default: one per core, fewer if memory is short)", "N" }
+/* clang-format on */
+
 /* Fails if the format is unknown. */
 bool print_check(const PrintOrder *order, GError **error);
 
@@ -69,3 +80,6 @@ void print_screen(const Document *document);
 
 /* The same in the format that the user chose, which must be one for people. */
 void print_document(Document *document, const PrintOrder *order, const Samples *samples, DocumentForm form);
+
+/* Prints notes (char *) to standard error, each after `subject` unless that is NULL. */
+void print_notes(const GPtrArray *notes, const char *subject);

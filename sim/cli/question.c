@@ -45,7 +45,7 @@ static void key_excuse(Plan *plan, const char *key)
     plan->warnings = g_strv_builder_end(kept);
 }
 
-static Plan *read_plan(Experiment *experiment, char *const *paths, const char *key, GError **error)
+Plan *question_plan_of_files(Experiment *experiment, char *const *paths, const char *key, GError **error)
 {
     g_autoptr(Plan) plan = files_plan(paths, experiment->overrides, error);
     if (plan && key)
@@ -53,25 +53,14 @@ static Plan *read_plan(Experiment *experiment, char *const *paths, const char *k
     if (!plan || !warnings_of_plan(plan, error))
         return NULL;
 
-    for (guint i = 0; i < plan->notes->len; i++)
-        g_printerr("note: %s\n", (char *)plan->notes->pdata[i]);
+    print_notes(plan->notes, NULL);
     experiment->plan = plan;
     return g_steal_pointer(&plan);
 }
 
-Plan *question_plan(Experiment *experiment, const char *path, GError **error)
+Plan *question_plan(Experiment *experiment, const char *path, const char *key, GError **error)
 {
-    return question_plan_using(experiment, path, NULL, error);
-}
-
-Plan *question_plan_of_files(Experiment *experiment, char *const *paths, GError **error)
-{
-    return read_plan(experiment, paths, NULL, error);
-}
-
-Plan *question_plan_using(Experiment *experiment, const char *path, const char *key, GError **error)
-{
-    Plan *plan = read_plan(experiment, (char *const[]){ (char *)path, NULL }, key, error);
+    Plan *plan = question_plan_of_files(experiment, (char *const[]){ (char *)path, NULL }, key, error);
     if (plan)
         replications_replace_auto(plan, REPLICATIONS_DEFAULT);
     return plan;
@@ -90,13 +79,6 @@ bool question_can_repeat(const Plan *plan, const Scenario *scenario, GError **er
                      "%s: a run on sockets cannot be repeated exactly; use a variant that "
                      "runs in the simulator",
                      files);
-}
-
-void question_notes(const GPtrArray *remarks, const char *variant)
-{
-    (void)fflush(stdout);
-    for (guint i = 0; i < remarks->len; i++)
-        g_printerr("note: %s%s%s\n", variant ? variant : "", variant ? ": " : "", (char *)remarks->pdata[i]);
 }
 
 char *question_arguments(const char *path, const char *const *overrides)

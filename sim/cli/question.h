@@ -12,21 +12,7 @@ typedef struct {
 extern QuestionOptions question_options;
 
 #define QUESTION_OPTIONS \
-    { "set", \
-      0, \
-      0, \
-      G_OPTION_ARG_FILENAME_ARRAY, \
-      &question_options.sets, \
-      "set a key of the scenario; may be repeated", \
-      "section.key=value" }, \
-        { "seed", 0, 0, G_OPTION_ARG_STRING, &question_options.seed, "the same as --set scenario.seed=N", "N" }, \
-        { "jobs", \
-          'j', \
-          0, \
-          G_OPTION_ARG_STRING, \
-          &question_options.jobs, \
-          "number of worker processes (default: one per core, fewer if memory is short)", \
-          "N" }, \
+    SET_OPTION(question_options.sets), SEED_OPTION(question_options.seed), JOBS_OPTION(question_options.jobs), \
         { "format", 0, 0, G_OPTION_ARG_STRING, &question_options.format, "output format: table (default) or json", \
           "FORMAT" }, \
         FORCE_OPTION, PLUGIN_OPTION
@@ -34,20 +20,15 @@ extern QuestionOptions question_options;
 /* Checks the options, loads the plug-ins, and sets *experiment from them, without its plan.  Free *overrides. */
 bool question_begin(Experiment *experiment, char ***overrides, GError **error);
 
-/* Reads the scenario into experiment->plan, and prints its notes and warnings.  Free the plan. */
-Plan *question_plan(Experiment *experiment, const char *path, GError **error);
+/* Reads the scenario into experiment->plan, and prints its notes and warnings.  `key` is NULL, or a key of [scenario]
+ * that the command uses even where `run` warns that it has no effect.  Free the plan. */
+Plan *question_plan(Experiment *experiment, const char *path, const char *key, GError **error);
 
-/* The same for one or more files (files.h). */
-Plan *question_plan_of_files(Experiment *experiment, char *const *paths, GError **error);
-
-/* Like question_plan(), for a command that uses a key of [scenario], such as "seed", even where `run` warns that it has no effect. */
-Plan *question_plan_using(Experiment *experiment, const char *path, const char *key, GError **error);
+/* The same for one or more files (files.h), but `replications = auto` stays. */
+Plan *question_plan_of_files(Experiment *experiment, char *const *paths, const char *key, GError **error);
 
 /* Refuses a scenario without publications, and one that runs on sockets. */
 bool question_can_repeat(const Plan *plan, const Scenario *scenario, GError **error);
-
-/* Prints the remarks of the runs (report/judge/result_warnings.h) to standard error.  `variant` may be NULL. */
-void question_notes(const GPtrArray *remarks, const char *variant);
 
 /* Returns the scenario with its values of --set and its plug-ins, for a command to try next.  Free the text. */
 char *question_arguments(const char *path, const char *const *overrides);

@@ -180,7 +180,7 @@ static bool prepare(const Experiment *experiment, Sensitivity *sensitivity, GErr
     if (headline_differs(samples) && strcmp(sensitivity->metrics[0], HEADLINE_OF_FAILURE) != 0)
         g_ptr_array_add(remarks, g_strdup(HEADLINE_NOTE));
     g_ptr_array_extend_and_steal(remarks, absence_sentences(samples));
-    question_notes(remarks, NULL);
+    print_notes(remarks, NULL);
 
     if (sensitivity->point != guess) {
         variations_free(sensitivity->variations);
@@ -225,7 +225,7 @@ static bool run(char **arguments, GError **error)
     if (!question_begin(&experiment, &overrides, error))
         return false;
 
-    g_autoptr(Plan) plan = question_plan(&experiment, arguments[0], error);
+    g_autoptr(Plan) plan = question_plan(&experiment, arguments[0], NULL, error);
     g_auto(Sensitivity) sensitivity = { .plan = plan, .latency_metric = metric ? NULL : TAIL_LATENCY };
     if (!plan || !can_ask(plan, error) ||
         !option_count("--point", point, 0, plan->point_count - 1, &sensitivity.point, error))

@@ -17,13 +17,11 @@ extern SourceOptions source_options;
 
 /* clang-format off */
 #define SOURCE_OPTIONS \
-    { "set", 0, 0, G_OPTION_ARG_FILENAME_ARRAY, &source_options.sets, \
-      "set a key of the scenario; may be repeated", "section.key=value" }, \
-    { "seed", 0, 0, G_OPTION_ARG_STRING, &source_options.seed, "the same as --set scenario.seed=N", "N" }, \
+    SET_OPTION(source_options.sets), \
+    SEED_OPTION(source_options.seed), \
     { "replications", 0, 0, G_OPTION_ARG_STRING, &source_options.replications, \
       "number of runs of each variant and sweep point, or auto; sets scenario.replications", "N" }, \
-    { "jobs", 'j', 0, G_OPTION_ARG_STRING, &source_options.jobs, \
-      "number of worker processes (default: one per core, fewer if memory is short)", "N" }, \
+    JOBS_OPTION(source_options.jobs), \
     { "threads", 0, 0, G_OPTION_ARG_STRING, &source_options.threads, \
       "number of threads for each run (default: 1); more threads make large runs faster, with the same results", "N" }, \
     UPDATE_OPTION(source_options.update), \

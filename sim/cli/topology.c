@@ -7,6 +7,7 @@
 #include "cli/topology_nodes.h"
 #include "cli/topology_table.h"
 #include "core/fault.h"
+#include "core/strv.h"
 #include "experiment/outputs.h"
 #include "graph/analyse.h"
 #include "graph/arrows.h"
@@ -84,7 +85,7 @@ static Plan *plan_of_copy(char *const *words, GError **error)
     if (!file || !file->ignores_arrows || plan->scenarios[0]->mesh.variant) return g_steal_pointer(&plan);
 
     g_autoptr(GStrvBuilder) builder = g_strv_builder_new();
-    for (char *const *word = words; *word; word++) g_strv_builder_add(builder, *word);
+    strv_builder_add_all(builder, words);
     g_strv_builder_add(builder, "directed=yes");
     g_auto(GStrv) directed = g_strv_builder_end(builder);
     return plan_of(directed, error);

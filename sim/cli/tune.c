@@ -61,7 +61,7 @@ static bool run(char **arguments, GError **error)
     if (!question_begin(&experiment, &overrides, error))
         return false;
 
-    g_autoptr(Plan) plan = question_plan_using(&experiment, arguments[0], "replications-max", error);
+    g_autoptr(Plan) plan = question_plan(&experiment, arguments[0], "replications-max", error);
     if (!plan)
         return false;
 

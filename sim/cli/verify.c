@@ -26,8 +26,7 @@ static gboolean fresh, update;
 static PrintOrder order;
 
 static const GOptionEntry options[] = {
-    { "set", 0, 0, G_OPTION_ARG_FILENAME_ARRAY, &sets,
-      "set a key of the scenario; may be repeated", "section.key=value" },
+    SET_OPTION(sets),
     { "replications", 0, 0, G_OPTION_ARG_STRING, &replications, "number of runs of each variant (default: 5)", "N" },
     { "output", 'o', 0, G_OPTION_ARG_FILENAME, &directory,
       "directory for the results (default: results/<scenario>-verify)", "DIR" },
@@ -57,8 +56,7 @@ static char *with_measured_variants(const char *bytes, gsize length, const char 
     Faults *faults = faults_new(path);
     g_autoptr(Ini) text = ini_parse(bytes, length, faults);
     bool any = false, own = false;
-    const Section *settings = text ? ini_section(text, section_kind("scenario"), NULL) : NULL;
-    const Entry *run_on = settings ? section_entry(settings, "run-on") : NULL;
+    const Entry *run_on = text ? ini_entry(text, "scenario", NULL, "run-on") : NULL;
     for (guint i = 0; text && i < text->sections->len; i++) {
         const Section *section = text->sections->pdata[i];
         if (strcmp(section->kind, "variant") != 0 || !section->name) continue;

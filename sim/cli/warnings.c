@@ -5,7 +5,6 @@
 
 #include "core/error.h"
 #include "report/judge/result_warnings.h"
-#include "report/judge/expectation.h"
 
 gboolean warnings_strict;
 static guint found; /* number of warnings about results */
@@ -22,7 +21,7 @@ bool warnings_of_plan(const Plan *plan, GError **error)
     return true;
 }
 
-static void print_notices(const GPtrArray *notices)
+void warnings_print(const GPtrArray *notices)
 {
     (void)fflush(stdout);
     for (guint i = 0; i < notices->len; i++) {
@@ -36,36 +35,21 @@ static void print_notices(const GPtrArray *notices)
 void warnings_of_results(const Samples *samples)
 {
     g_autoptr(GPtrArray) notices = caution_notices(samples);
-    print_notices(notices);
+    warnings_print(notices);
 }
 
 void warnings_of_runs(const Samples *samples)
 {
     g_autoptr(GPtrArray) notices = notices_new();
     notices_add_remarks(samples, NULL, notices);
-    print_notices(notices);
-}
-
-void warnings_of_summary(Summary *summary)
-{
-    print_notices(summary->notices);
-}
-
-void warnings_of_expectations(const Plan *plan, const Samples *samples, const GArray *verdicts)
-{
-    g_autoptr(GPtrArray) notes = expectation_notes(plan, samples, verdicts);
-    g_autoptr(GPtrArray) notices = notices_new();
-    for (guint i = 0; i < notes->len; i++)
-        notices_add(notices, NOTICE_NOTE, "%s", (char *)notes->pdata[i]);
-
-    print_notices(notices);
+    warnings_print(notices);
 }
 
 void warnings_of_analysis(GPtrArray *notices)
 {
     for (guint i = 0; !warnings_strict && i < notices->len; i++)
         ((ResultNotice *)notices->pdata[i])->kind = NOTICE_NOTE;
-    print_notices(notices);
+    warnings_print(notices);
 }
 
 bool warnings_conclude_search(bool is_proven, GError **error)

@@ -26,11 +26,8 @@ void warnings_of_results(const Samples *samples);
 /* The same without the note on too few runs, for a table that has it as a footnote. */
 void warnings_of_runs(const Samples *samples);
 
-/* Prints the notices that a summary does not show as marks. */
-void warnings_of_summary(Summary *summary);
-
-/* Prints the notes on the [expect] sections. */
-void warnings_of_expectations(const Plan *plan, const Samples *samples, const GArray *verdicts);
+/* Prints warnings and notes (ResultNotice *), and counts the warnings for --strict. */
+void warnings_print(const GPtrArray *notices);
 
 /* Prints the notices (ResultNotice *) of an analysis command.  Its warnings are notes, except with --strict. */
 void warnings_of_analysis(GPtrArray *notices);

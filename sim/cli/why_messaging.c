@@ -99,7 +99,7 @@ static bool answer(const MessagingQuestion *question, const Samples *samples, GE
         screen_print(question, shortfall);
 
     g_autoptr(GPtrArray) remarks = remark_texts(samples);
-    question_notes(remarks, NULL);
+    print_notes(remarks, NULL);
     return true;
 }
 

@@ -6,7 +6,6 @@
 #include "report/setup/setup.h"
 #include "report/stored/comment.h"
 #include "report/summary/blocks.h"
-#include "report/summary/main_table.h"
 
 static bool write_text(const char *directory, const char *name, const char *ending, const char *text, GError **error)
 {

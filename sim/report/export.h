@@ -8,16 +8,13 @@
 #include "report/judge/expectation.h"
 #include "report/stored/samples.h"
 
-/* The text of summary.csv: one line per variant, sweep point and metric (RFC 4180); free it. */
-char *export_csv(const Samples *samples);
+/* The text of summary.csv: one line per variant, sweep point and metric (RFC 4180).  `chosen` has the metrics (guint);
+ * NULL: all.  Free the text. */
+char *export_csv(const Samples *samples, const GArray *chosen);
 
-/* The text of summary.json.  It also contains the differences between all variants and the first one.  `verdicts`
- * comes from expectation_judge(), or is NULL.  Free it. */
-char *export_json(const Samples *samples, const GArray *verdicts);
-
-/* Like export_csv() and export_json(), but only with the metrics in `chosen` (a GArray of guint); NULL: all. */
-char *export_csv_of(const Samples *samples, const GArray *chosen);
-char *export_json_of(const Samples *samples, const GArray *chosen, const GArray *verdicts);
+/* The same for summary.json.  It also contains the differences between all variants and the first one.  `verdicts`
+ * comes from expectation_judge(), or is NULL. */
+char *export_json(const Samples *samples, const GArray *chosen, const GArray *verdicts);
 
 /* Writes comparisons (a GArray of Finding) as CSV or JSON, one record for each.  `findings` has the differences of
  * the means, and `pooled` the same comparisons by DIFFERENCE_REPORTED; only costs get its fields.  Unless `baseline`
@@ -40,3 +37,11 @@ bool export_write(const Samples *samples, const char *directory, const GArray *v
 /* Ends every command that stores runs: judges the goals, and writes the exports.  Returns the verdicts; NULL after a
  * failure. */
 GArray *export_finish(const Plan *plan, Samples *samples, const char *directory, GError **error);
+
+/* Writes the table `percentile`, from which the view `summary` takes the pooled percentiles.  SQL cannot compute them.
+ * It covers all stored runs, even if `samples` does not.  Leaves the file alone if the table is up to date, or if its
+ * schema is an earlier one. */
+bool export_percentiles(const Samples *samples, const char *directory, GError **error);
+
+/* The same for a new file at `path`, which is open as `db` and which no other program knows.  Needs no locks. */
+bool export_percentiles_into(sqlite3 *db, const char *path, GError **error);

@@ -51,24 +51,21 @@ static void add_line(GString *out, const Samples *samples, guint variant, guint 
     g_string_append_c(out, '\n');
 }
 
-char *export_csv_of(const Samples *samples, const GArray *chosen)
+char *export_csv(const Samples *samples, const GArray *chosen)
 {
     GString *out = g_string_new("variant,point,metric,mean,ci_low,ci_high,n,min,max,pooled\n");
-    for (guint v = 0; v < samples->variants->len; v++)
-        for (guint p = 0; p < samples->points->len; p++) {
-            g_autoptr(GArray) fields = samples_fields(samples, v, p, chosen);
-            for (guint i = 0; i < fields->len; i++) {
-                guint m = g_array_index(fields, guint, i);
-                Estimate mean = samples_mean(samples, v, p, m);
-                double values[] = { mean.value, mean.low, mean.high, (double)mean.count, mean.least, mean.most,
-                                    samples_cell(samples, v, p, m)->pooled.value };
-                add_line(out, samples, v, p, m, values, G_N_ELEMENTS(values));
-            }
+    FOR_ROWS (row, samples) {
+        g_autoptr(GArray) fields = samples_fields(samples, row.variant, row.point, chosen);
+        for (guint i = 0; i < fields->len; i++) {
+            guint m = g_array_index(fields, guint, i);
+            Estimate mean = samples_mean(samples, row.variant, row.point, m);
+            double values[] = { mean.value, mean.low, mean.high, (double)mean.count, mean.least, mean.most,
+                                samples_cell(samples, row.variant, row.point, m)->pooled.value };
+            add_line(out, samples, row.variant, row.point, m, values, G_N_ELEMENTS(values));
         }
+    }
     return g_string_free(out, FALSE);
 }
-
-char *export_csv(const Samples *samples) { return export_csv_of(samples, NULL); }
 
 /* The fields are empty unless the metric is a cost. */
 static void add_pooled(GString *out, const Finding *finding)
@@ -144,12 +141,11 @@ char *export_quantiles(const Samples *samples)
 {
     GString *out = g_string_new("variant,point,metric,quantile,value,ci_low,ci_high,coverage,n\n");
     QuantileRanks ranks[G_N_ELEMENTS(shares)] = { 0 };
-    for (guint v = 0; v < samples->variants->len; v++)
-        for (guint p = 0; p < samples->points->len; p++) {
-            g_autoptr(GArray) fields = samples_fields(samples, v, p, NULL);
-            for (guint i = 0; i < fields->len; i++)
-                write_quantiles(samples, v, p, g_array_index(fields, guint, i), ranks, out);
-        }
+    FOR_ROWS (row, samples) {
+        g_autoptr(GArray) fields = samples_fields(samples, row.variant, row.point, NULL);
+        for (guint i = 0; i < fields->len; i++)
+            write_quantiles(samples, row.variant, row.point, g_array_index(fields, guint, i), ranks, out);
+    }
     return g_string_free(out, FALSE);
 }
 

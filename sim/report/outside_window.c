@@ -5,10 +5,6 @@
 
 #include "report/stored/query.h"
 
-struct OutsideWindow {
-    GHashTable *amounts; /* maps the text of key_of() to a double */
-};
-
 static char *key_of(gint64 replication, const char *name)
 {
     return g_strdup_printf("%" G_GINT64_FORMAT " %s", replication, name);
@@ -18,25 +14,17 @@ OutsideWindow *outside_window_read(const Samples *samples, guint variant, guint 
 {
     static const char sql[] =
         "SELECT replication, name, value FROM run JOIN outside_window ON outside_window.run = run.id "
-        "WHERE variant = ?4 AND point = ?5 AND " QUERY_RUNS;
-    OutsideWindow *outside = g_new(OutsideWindow, 1);
-    outside->amounts = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free);
+        "WHERE " QUERY_ROW;
+    OutsideWindow *outside = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free);
 
-    g_autoptr(sqlite3_stmt) row = query_of_runs(samples, sql, samples_variant(samples, variant));
-    sqlite3_bind_text(row, 5, samples_point(samples, point), -1, SQLITE_STATIC);
+    g_autoptr(sqlite3_stmt) row = query_of_row(samples, (RowId){ variant, point }, sql, NULL);
     while (sql_next(row)) {
         double amount = query_number(row, 2);
         if (isfinite(amount))
-            g_hash_table_insert(outside->amounts, key_of(sqlite3_column_int64(row, 0), query_text(row, 1)),
+            g_hash_table_insert(outside, key_of(sqlite3_column_int64(row, 0), query_text(row, 1)),
                                 g_memdup2(&amount, sizeof amount));
     }
     return outside;
-}
-
-void outside_window_free(OutsideWindow *outside)
-{
-    g_hash_table_unref(outside->amounts);
-    g_free(outside);
 }
 
 double outside_window_amount(const OutsideWindow *outside, uint32_t replication, const char *name)
@@ -45,6 +33,6 @@ double outside_window_amount(const OutsideWindow *outside, uint32_t replication,
         return 0;
 
     g_autofree char *key = key_of(replication, name);
-    const double *amount = g_hash_table_lookup(outside->amounts, key);
+    const double *amount = g_hash_table_lookup((GHashTable *)outside, key);
     return amount ? *amount : 0;
 }

@@ -3,12 +3,11 @@
 #pragma once
 #include "report/stored/samples.h"
 
-typedef struct OutsideWindow OutsideWindow;
+typedef GHashTable OutsideWindow; /* maps a replication and a name to a double */
 
 /* Reads the amounts of one variant at one sweep point. */
 OutsideWindow *outside_window_read(const Samples *samples, guint variant, guint point);
-void outside_window_free(OutsideWindow *outside);
-G_DEFINE_AUTOPTR_CLEANUP_FUNC(OutsideWindow, outside_window_free)
+G_DEFINE_AUTOPTR_CLEANUP_FUNC(OutsideWindow, g_hash_table_unref)
 
 /* Returns 0 if nothing is left out, or if `outside` is NULL. */
 double outside_window_amount(const OutsideWindow *outside, uint32_t replication, const char *name);

@@ -39,12 +39,11 @@ static GPtrArray *read_cells(const Samples *samples)
 
     g_autoptr(sqlite3_stmt) row = query_of_runs(samples, sql, NULL);
     while (sql_next(row)) {
-        int variant = samples_find(samples->variants, query_text(row, 0));
-        int point = samples_find(samples->points, query_text(row, 1));
-        if (variant < 0 || point < 0)
+        RowId id;
+        if (!samples_find_row(samples, query_text(row, 0), query_text(row, 1), &id))
             continue;
 
-        gpointer *cell = &cells->pdata[(guint)point * samples->variants->len + (guint)variant];
+        gpointer *cell = &cells->pdata[id.point * samples->variants->len + id.variant];
         if (!*cell) {
             *cell = g_array_new(FALSE, FALSE, sizeof(KindTotal));
             g_array_set_clear_func(*cell, kind_total_clear);

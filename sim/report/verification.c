@@ -59,8 +59,8 @@ GArray *verification_list(DifferenceKind kind, const Samples *samples, const GAr
     for (guint b = 0, points = samples->points->len; b < pairs->len * points; b++) {
         VerificationPair pair = g_array_index(pairs, VerificationPair, b / points);
         for (guint m = 0; m < shown->len; m++) {
-            Finding finding = comparison_finding(kind, samples, pair.measured, pair.simulated, b % points,
-                                                 g_array_index(shown, guint, m));
+            RowPair rows = { { pair.measured, b % points }, { pair.simulated, b % points } };
+            Finding finding = finding_of_rows(kind, samples, rows, g_array_index(shown, guint, m));
             if (!is_reliable(samples, pair, b % points)) finding.p = NAN;
             g_array_append_val(list, finding);
         }

@@ -280,7 +280,7 @@ static void feed_database(const Input *input)
     g_autoptr(Samples) samples = samples_read(input->path, SAMPLES_ALL, &error);
     expect_answer(samples, error);
     if (!samples) return;
-    g_free(export_csv(samples));
+    g_free(export_csv(samples, NULL));
     g_free(export_runs(samples));
     g_free(export_quantiles(samples));
     error = NULL;

@@ -25,7 +25,7 @@ static void csv_has_a_line_for_each_metric(Results *results, gconstpointer unuse
 {
     (void)unused;
     g_autoptr(Samples) samples = results_make(results, fill);
-    g_autofree char *csv = export_csv(samples);
+    g_autofree char *csv = export_csv(samples, NULL);
     g_auto(GStrv) lines = g_strsplit(csv, "\n", -1);
     g_assert_cmpuint(g_strv_length(lines), ==, 1 + 2 * 2 * 5 + 1);
     g_assert_cmpstr(lines[0], ==, "variant,point,metric,mean,ci_low,ci_high,n,min,max,pooled");
@@ -67,7 +67,7 @@ static void csv_quotes_what_rfc_4180_asks_for(Results *results, gconstpointer un
     g_free(results->plan->variants[1]);
     results->plan->variants[1] = g_strdup(" blank");
     g_autoptr(Samples) samples = results_make(results, fill);
-    g_autofree char *csv = export_csv(samples);
+    g_autofree char *csv = export_csv(samples, NULL);
     g_assert_nonnull(strstr(csv, "\n\"a,\"\"b\"\"\nc\",{},delivery_ratio,"));
     g_assert_nonnull(strstr(csv, "\n\" blank\",{},delivery_ratio,1,0.877037351"));      /* 1 + ln(0.025) / 30 */
     g_assert_nonnull(strstr(csv, ",1,3,1,1,1\n"));
@@ -84,7 +84,7 @@ static void csv_from_names_is_no_formula(Results *results, gconstpointer unused)
     for (size_t i = 0; i < G_N_ELEMENTS(rows); i++) {
         g_free(samples->variants->pdata[0]);
         samples->variants->pdata[0] = g_strdup(rows[i].text);
-        g_autofree char *csv = export_csv(samples), *line = g_strdup_printf("\n%s,{},", rows[i].field);
+        g_autofree char *csv = export_csv(samples, NULL), *line = g_strdup_printf("\n%s,{},", rows[i].field);
         g_assert_nonnull(strstr(csv, line));
     }
 }
@@ -101,7 +101,7 @@ static void json_has_the_shape_of_the_contract(Results *results, gconstpointer u
 {
     (void)unused;
     g_autoptr(Samples) samples = results_make(results, fill);
-    g_autofree char *json = export_json(samples, NULL);
+    g_autofree char *json = export_json(samples, NULL, NULL);
     g_autoptr(JsonParser) parser = json_parser_new();
     JsonObject *root = parse(parser, json);
     g_assert_cmpstr(json_object_get_string_member(root, "scenario"), ==, "two");
@@ -129,7 +129,7 @@ static void comparisons_leave_the_machine_out(Results *results, gconstpointer un
 {
     (void)unused;
     g_autoptr(Samples) samples = results_make(results, fill);
-    g_autofree char *json = export_json(samples, NULL);
+    g_autofree char *json = export_json(samples, NULL, NULL);
     g_autoptr(JsonParser) parser = json_parser_new();
     JsonArray *list = json_object_get_array_member(parse(parser, json), "comparisons");
     g_assert_cmpuint(json_array_get_length(list), ==, 2 * 3);
@@ -148,7 +148,7 @@ static void doubles_stand_shortest_and_exact(Results *results, gconstpointer unu
 {
     (void)unused;
     g_autoptr(Samples) samples = results_make(results, fill);
-    g_autofree char *json = export_json(samples, NULL);
+    g_autofree char *json = export_json(samples, NULL, NULL);
     g_assert_nonnull(strstr(json, "\"latency_mean_ms\": {\"mean\": 0.1, \"ci95\": [0.1, 0.1], \"n\": 3"));
     g_assert_nonnull(strstr(json, "\"latency_mean_ms\": {\"mean\": 1e-09,"));
 }
@@ -160,7 +160,7 @@ static void a_hostile_title_is_only_text(Results *results, gconstpointer unused)
     results->plan->title = g_strdup(hostile);
     results->plan->stem = g_strdup("\"stem\\");
     g_autoptr(Samples) samples = results_make(results, fill);
-    g_autofree char *json = export_json(samples, NULL);
+    g_autofree char *json = export_json(samples, NULL, NULL);
     g_autoptr(JsonParser) parser = json_parser_new();
     JsonObject *root = parse(parser, json);
     g_assert_cmpstr(json_object_get_string_member(root, "title"), ==, hostile);
@@ -172,7 +172,7 @@ static void order_of_completion_leaves_no_trace(Results *results, gconstpointer 
 {
     (void)unused;
     Samples *forward = results_make(results, fill);
-    g_autofree char *first = export_json(forward, NULL), *csv = export_csv(forward);
+    g_autofree char *first = export_json(forward, NULL, NULL), *csv = export_csv(forward, NULL);
     samples_free(forward);                                  /* closes the database, so that the store can open it */
     g_autoptr(GError) error = NULL;
     Store *store = store_open(results->directory, results->plan, NULL, true, &error);
@@ -184,7 +184,7 @@ static void order_of_completion_leaves_no_trace(Results *results, gconstpointer 
     }
     store_free(store);
     g_autoptr(Samples) backward = samples_read(results->directory, SAMPLES_ALL, &error);
-    g_autofree char *second = export_json(backward, NULL), *csv_second = export_csv(backward);
+    g_autofree char *second = export_json(backward, NULL, NULL), *csv_second = export_csv(backward, NULL);
     g_assert_cmpstr(first, ==, second);
     g_assert_cmpstr(csv, ==, csv_second);
 }

@@ -9,7 +9,7 @@
 #include "core/error.h"
 #include "core/file_write.h"
 
-void reference_text(GString *page, const char *text)
+void reference_text(GString *page, const char *text, const char *after)
 {
     bool code = false;
     for (const char *c = text; *c; c++) {
@@ -20,6 +20,7 @@ void reference_text(GString *page, const char *text)
             g_string_append_c(page, '\\');
         g_string_append_c(page, *c == '\n' ? ' ' : *c);
     }
+    g_string_append(page, after);
 }
 
 void reference_item(GString *page, const char *label, const char *text)
@@ -27,8 +28,7 @@ void reference_item(GString *page, const char *label, const char *text)
     if (!text)
         return;
     g_string_append_printf(page, "- %s: ", label);
-    reference_text(page, text);
-    g_string_append_c(page, '\n');
+    reference_text(page, text, "\n");
 }
 
 static void add_sections(GString *page, const char *heading, bool of_models)
@@ -39,8 +39,7 @@ static void add_sections(GString *page, const char *heading, bool of_models)
             continue;
         g_string_append_printf(page, "| [`[%s%s]`](%s.md) | ", section->name, section->named ? " NAME" : "",
                                section->name);
-        reference_text(page, section->summary);
-        g_string_append(page, " |\n");
+        reference_text(page, section->summary, " |\n");
     }
 }
 
@@ -49,8 +48,7 @@ static void add_forms(GString *page, const char *heading, const ValueForm *forms
     g_string_append_printf(page, "\n## %s\n\n| value | meaning |\n|---|---|\n", heading);
     for (const ValueForm *form = forms; form->name; form++) {
         g_string_append_printf(page, "| `%s` | ", form->form);
-        reference_text(page, form->help);
-        g_string_append(page, " |\n");
+        reference_text(page, form->help, " |\n");
     }
 }
 

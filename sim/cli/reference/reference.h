@@ -9,8 +9,8 @@ bool reference_write(const char *directory, GError **error);
 
 /* ---- shared by the files of this directory ---- */
 
-/* Appends plain text, so that Markdown shows it as it is; words in backquotes stay code. */
-void reference_text(GString *page, const char *text);
+/* Appends plain text, so that Markdown shows it as it is; words in backquotes stay code.  `after` follows as it is. */
+void reference_text(GString *page, const char *text, const char *after);
 
 /* Appends "Label: text" as an item of a list, unless the text is NULL. */
 void reference_item(GString *page, const char *label, const char *text);

@@ -10,9 +10,9 @@ static void add_row(GString *page, const char *prefix, const MetricName *metric)
 {
     static const char *const better[] = { [BETTER_NEITHER] = "", [BETTER_HIGHER] = "higher", [BETTER_LOWER] = "lower" };
     g_string_append_printf(page, "| `%s%s` | ", prefix, metric->name);
-    reference_text(page, strcmp(metric->unit, "1") == 0 ? "" : metric->unit);
+    reference_text(page, strcmp(metric->unit, "1") == 0 ? "" : metric->unit, "");
     g_string_append_printf(page, " | %s | ", metric->better < G_N_ELEMENTS(better) ? better[metric->better] : "");
-    reference_text(page, metric->help);
+    reference_text(page, metric->help, "");
 
     const MetricCases *cases = metric_cases(metric);
     if (cases)

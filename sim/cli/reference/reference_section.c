@@ -27,20 +27,19 @@ static void add_key(GString *page, const Param *param)
 {
     g_autofree char *type = param_type_text(param), *range = words_range(param), *when = words_condition(param);
     g_string_append_printf(page, "| `%s` | ", param->name);
-    reference_text(page, type);
+    reference_text(page, type, "");
     if (range)
         g_string_append_printf(page, ", %s", range);
 
     g_string_append(page, " | ");
     g_autofree char *usual = key_default_text(param);
-    reference_text(page, usual ? usual : "required");
-    g_string_append(page, " | ");
-    reference_text(page, param->help);
+    reference_text(page, usual ? usual : "required", " | ");
+    reference_text(page, param->help, "");
     add_facts(page, param);
 
     if (when) {
         g_string_append(page, ".  Applies only if ");
-        reference_text(page, when);
+        reference_text(page, when, "");
     }
     g_string_append(page, " |\n");
 }
@@ -56,10 +55,8 @@ static void add_keys(GString *page, const Param *params)
         g_string_append(page, "\n| preset | values | source |\n|---|---|---|\n");
     for (const Preset *row = presets_of(params); row && row->name; row++) {
         g_string_append_printf(page, "| `%s` | ", row->name);
-        reference_text(page, row->values);
-        g_string_append(page, " | ");
-        reference_text(page, row->source);
-        g_string_append(page, " |\n");
+        reference_text(page, row->values, " | ");
+        reference_text(page, row->source, " |\n");
     }
 }
 
@@ -123,8 +120,7 @@ static void add_overview(GString *page, const Category *category, const char *ke
     g_string_append_printf(page, "\n| `%s` | what it does |\n|---|---|\n", key);
     for (const Variant *const *kind = category->variants; *kind; kind++) {
         g_string_append_printf(page, "| [%s](#%s) | ", (*kind)->name, (*kind)->name);
-        reference_text(page, (*kind)->summary);
-        g_string_append(page, " |\n");
+        reference_text(page, (*kind)->summary, " |\n");
     }
 }
 

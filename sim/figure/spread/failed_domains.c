@@ -4,8 +4,8 @@
 #include "report/format/layout.h"
 #include "report/format/table.h"
 #include "report/stored/query.h"
+#include "report/stored/repeat.h"
 #include "report/stored/settings.h"
-#include "report/stored/stored_plan.h"
 #include "scenario/ini.h"
 #include "scenario/nodes/domains.h"
 

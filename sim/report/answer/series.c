@@ -24,13 +24,8 @@ bool row_is_overloaded(const Samples *samples, RowId row)
 
 const char *study_plot_value(const Samples *samples, const char *key)
 {
-    const GPtrArray *sections = settings_file(samples)->sections;
-    for (guint i = 0; i < sections->len; i++) {
-        const Section *section = sections->pdata[i];
-        if (g_str_equal(section->kind, "plot"))
-            return settings_value(settings_file(samples), section->title, key);
-    }
-    return NULL;
+    g_autoptr(GPtrArray) plots = settings_sections(settings_file(samples), "plot");
+    return plots->len ? written_value(plots->pdata[0], key) : NULL;
 }
 
 /* ---- the roles of the keys ---- */

@@ -3,7 +3,6 @@
 #include "report/answer/series.h"
 #include "report/format/layout.h"
 #include "report/stored/sweep_mean.h"
-#include "report/summary/sweep_column.h"
 #include "scenario/cases.h"
 
 enum { SHORTEST_INNER_RANGE = 3 };

@@ -221,7 +221,7 @@ static void write_lines(Writer *writer, char *const *lines, guint count)
             g_string_append(writer->out, "\\vskip\\baselineskip\n"); /* before a section of a scenario */
 
         g_string_append(writer->out, "\\hangindent2em\\mbox{}");
-        latex_append_code(writer->out, lines[i]);
+        latex_append(writer->out, lines[i], LATEX_CODE);
         g_string_append(writer->out, "\\par\n");
     }
     g_string_append_c(writer->out, '}');

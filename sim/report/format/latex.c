@@ -144,14 +144,12 @@ static bool forms_ligature(gunichar first, gunichar second)
            (is_one_of(first, "!?‘") && is_one_of(second, "‘“"));
 }
 
-typedef enum { AS_LABEL, AS_PROSE, AS_CODE } TextUse;
-
 enum {
     LONG_WORD = 28,  /* characters; more may not fit into a column beside a label */
     BREAK_EVERY = 8, /* the distance between the breaks in the rest of such a word */
 };
 
-static void append_text(GString *out, const char *text, TextUse use)
+void latex_append(GString *out, const char *text, LatexUse use)
 {
     g_autofree char *composed = g_utf8_normalize(text, -1, G_NORMALIZE_NFC);
 
@@ -162,14 +160,14 @@ static void append_text(GString *out, const char *text, TextUse use)
     guint length = 0; /* of the word so far */
     for (const char *c = composed ? composed : ""; *c; c = g_utf8_next_char(c)) {
         length = *c == ' ' ? 0 : length + 1;
-        if (use != AS_LABEL && length >= LONG_WORD && (length - LONG_WORD) % BREAK_EVERY == 0)
+        if (use != LATEX_LABEL && length >= LONG_WORD && (length - LONG_WORD) % BREAK_EVERY == 0)
             g_string_append(out, "\\penalty500{}");
 
-        if (use == AS_CODE && *c == '\'')
+        if (use == LATEX_CODE && *c == '\'')
             g_string_append(out, "\\textquotesingle{}");
-        else if (use == AS_CODE && *c == '_')
+        else if (use == LATEX_CODE && *c == '_')
             g_string_append(out, "\\symbol{95}"); /* \_ may be a rule, which cannot be copied */
-        else if (use == AS_CODE && *c == ' ' && c[1] == ' ')
+        else if (use == LATEX_CODE && *c == ' ' && c[1] == ' ')
             g_string_append_c(out, '~');
         else
             append_character(out, g_utf8_get_char(c));
@@ -177,21 +175,6 @@ static void append_text(GString *out, const char *text, TextUse use)
         if (forms_ligature(g_utf8_get_char(c), g_utf8_get_char(g_utf8_next_char(c))))
             g_string_append(out, "{}");
     }
-}
-
-void latex_append(GString *out, const char *text)
-{
-    append_text(out, text, AS_LABEL);
-}
-
-void latex_append_prose(GString *out, const char *text)
-{
-    append_text(out, text, AS_PROSE);
-}
-
-void latex_append_code(GString *out, const char *text)
-{
-    append_text(out, text, AS_CODE);
 }
 
 /* A mark without a partner stays straight, and so does an apostrophe within a word. */

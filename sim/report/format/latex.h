@@ -3,16 +3,16 @@
 #pragma once
 #include <glib.h>
 
+typedef enum {
+    LATEX_LABEL,
+    LATEX_PROSE, /* a line may end within a very long word, such as a path */
+    LATEX_CODE,  /* it also keeps its spaces and straight quotes */
+} LatexUse;
+
 /* Appends `text`, which is valid UTF-8, so that LaTeX prints it and executes nothing.  The result needs no package.
  * pdfLaTeX prints a character that its usual fonts lack as its number, such as [U+6F22]; XeLaTeX and LuaLaTeX get the
  * character itself. */
-void latex_append(GString *out, const char *text);
-
-/* The same for running text, in which a line may end within a very long word, such as a path. */
-void latex_append_prose(GString *out, const char *text);
-
-/* The same for a line of code, which also keeps its spaces and straight quotes. */
-void latex_append_code(GString *out, const char *text);
+void latex_append(GString *out, const char *text, LatexUse use);
 
 /* Replaces pairs of straight quotation marks, which may be nested, by typographic ones.  Free the result. */
 char *latex_pair_quotes(const char *text);

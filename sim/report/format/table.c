@@ -46,12 +46,6 @@ static void add_cell(Table *table, const char *text, const char *subheading, con
     g_array_append_val(table->cells, cell);
 }
 
-static void append_column(Table *table, char align)
-{
-    TableColumn column = { .align = align };
-    g_array_append_val(table->columns, column);
-}
-
 Table *table_new(const char *columns)
 {
     Table *table = g_new0(Table, 1);
@@ -60,7 +54,8 @@ Table *table_new(const char *columns)
     table->columns = g_array_new(FALSE, FALSE, sizeof(TableColumn));
     table->cells = g_array_new(FALSE, FALSE, sizeof(TableCell));
     g_array_set_clear_func(table->cells, cell_clear);
-    for (const char *align = columns; *align; align++) append_column(table, *align);
+    for (const char *align = columns; *align; align++)
+        g_array_append_val(table->columns, (TableColumn){ .align = *align });
     return table;
 }
 
@@ -74,7 +69,7 @@ void table_free(Table *table)
 
 void table_column(Table *table, char align, const char *heading, const char *subheading)
 {
-    append_column(table, align);
+    g_array_append_val(table->columns, (TableColumn){ .align = align });
     add_cell(table, heading, subheading, "");
 }
 
@@ -212,7 +207,7 @@ static char *escape_clean(const char *clean, TableStyle style)
     if (style == TABLE_HTML) return g_markup_escape_text(clean, -1);
     if (style == TABLE_PLAIN) return g_strdup(clean);
     GString *out = g_string_new("");
-    if (style == TABLE_LATEX) latex_append(out, clean);
+    if (style == TABLE_LATEX) latex_append(out, clean, LATEX_LABEL);
     else append_markdown(out, clean);
     return g_string_free(out, FALSE);
 }
@@ -232,6 +227,6 @@ char *table_markup(const char *text, TableStyle style)
 
     g_autofree char *quoted = latex_pair_quotes(plain);
     GString *out = g_string_new("");
-    latex_append_prose(out, quoted);
+    latex_append(out, quoted, LATEX_PROSE);
     return g_string_free(out, FALSE);
 }

@@ -119,9 +119,7 @@ static bool write_subheading(GString *out, const Table *table, guint row, guint 
     if (g_str_equal(text, previous))
         return false;
 
-    g_autoptr(GPtrArray) lines = layout_wrap(text, width);
-    for (guint i = 0; i < lines->len; i++)
-        layout_end_line(g_string_append(out, lines->pdata[i]));
+    layout_paragraph(out, text, width);
     return true;
 }
 
@@ -169,4 +167,23 @@ void table_write_screen(const Table *table, guint width, GString *out)
             g_string_append_c(out, '\n');
         write_part(out, &g_array_index(parts, TableGrid, i), table, lifted);
     }
+}
+
+/* ---- line by line, as the rows become known ---- */
+
+static void append_field(GString *line, TableColumn column, const char *text)
+{
+    layout_pad(line, "", column.gap, true);
+    if (column.width)
+        layout_pad(line, text, column.width, column.align == 'l');
+    else
+        g_string_append(line, text);
+}
+
+char *table_line(const TableColumn *columns, const char *const *texts)
+{
+    GString *line = g_string_new("");
+    for (guint c = 0; texts[c]; c++)
+        append_field(line, columns[c], texts[c]);
+    return g_string_free(line, FALSE);
 }

@@ -243,12 +243,11 @@ static double store_size_of_run(sqlite3_stmt *query, gint64 run)
 
 static void read_remarks(const Samples *samples, const char *except, Causes *causes)
 {
-    guint points = samples->points->len;
-    g_autofree bool *rows_overloaded = g_new0(bool, (size_t)causes->variants *points + 1);
+    g_autofree bool *rows_overloaded = g_new0(bool, row_count(samples) + 1);
     g_autofree bool *variants_overloaded = g_new0(bool, causes->variants + 1);
-    for (guint i = 0; i < causes->variants * points; i++) {
-        rows_overloaded[i] = overload_of_row(samples, i / points, i % points);
-        variants_overloaded[i / points] |= rows_overloaded[i];
+    FOR_ROWS (row, samples) {
+        rows_overloaded[row_index(samples, row)] = overload_of_row(samples, row.variant, row.point);
+        variants_overloaded[row.variant] |= rows_overloaded[row_index(samples, row)];
     }
 
     g_autoptr(GHashTable) firsts = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free);
@@ -266,29 +265,27 @@ static void read_remarks(const Samples *samples, const char *except, Causes *cau
             remark.topic = g_intern_string(plain);
         }
 
-        int variant = samples_find(samples->variants, query_text(row, 3));
-        int point = samples_find(samples->points, query_text(row, 4));
-        if (variant < 0 || point < 0 || g_strcmp0(remark.topic, except) == 0)
+        RowId id;
+        if (!samples_find_row(samples, query_text(row, 3), query_text(row, 4), &id) ||
+            g_strcmp0(remark.topic, except) == 0)
             continue;
 
-        remark.variant = (guint)variant;
-        remark.point = (guint)point;
-        remark.row_overloaded = rows_overloaded[remark.variant * points + remark.point];
-        remark.variant_overloaded = variants_overloaded[variant];
+        remark.variant = id.variant;
+        remark.point = id.point;
+        remark.row_overloaded = rows_overloaded[row_index(samples, id)];
+        remark.variant_overloaded = variants_overloaded[id.variant];
         remark.has_label = was_stored_with_label(remark.topic, query_text(row, 5));
         remark.reason = reason_of(&remark, firsts);
         causes_add(causes, &remark);
     }
 }
 
-/* Returns the number of finished runs of each variant.  Free the array. */
-static guint *read_run_counts(const Samples *samples)
+static guint finished_runs(const Samples *samples, guint variant)
 {
-    guint *counts = g_new0(guint, samples->variants->len + 1);
-    for (guint v = 0; v < samples->variants->len; v++)
-        for (guint p = 0; p < samples->points->len; p++)
-            counts[v] += row_facts(samples, v, p)->runs;
-    return counts;
+    guint runs = 0;
+    for (guint p = 0; p < samples->points->len; p++)
+        runs += row_facts(samples, variant, p)->runs;
+    return runs;
 }
 
 char *cause_setting_text(const Samples *samples, int variant, int point)
@@ -342,12 +339,12 @@ static char *origin_text(const Samples *samples, const Cause *cause, int variant
 
 /* Writes a text such as "tree (2 of 5 runs), mesh: ", unless all runs have the cause.  Returns true if a variant has it
  * in only some of its runs. */
-static bool write_scope(GString *out, const Samples *samples, const Cause *cause, const guint *run_counts)
+static bool write_scope(GString *out, const Samples *samples, const Cause *cause)
 {
     guint partial_end = 0; /* before it, all variants get a count: "a, b (2 of 5 runs)" would seem to cover both */
     for (guint v = 0; v < samples->variants->len; v++) {
         guint runs = affected_runs(samples, cause, v);
-        if (runs && runs < run_counts[v])
+        if (runs && runs < finished_runs(samples, v))
             partial_end = v + 1;
     }
 
@@ -359,12 +356,12 @@ static bool write_scope(GString *out, const Samples *samples, const Cause *cause
             continue;
 
         if (samples->variants->len == 1) {
-            g_string_append_printf(out, "in %u of %u runs", runs, run_counts[v]);
+            g_string_append_printf(out, "in %u of %u runs", runs, finished_runs(samples, v));
             continue;
         }
         g_string_append_printf(out, "%s%s", out->len ? ", " : "", samples_variant(samples, v));
         if (v < partial_end)
-            g_string_append_printf(out, " (%u of %u runs)", runs, run_counts[v]);
+            g_string_append_printf(out, " (%u of %u runs)", runs, finished_runs(samples, v));
     }
 
     if (affected > MAX_VARIANTS_NAMED)
@@ -376,19 +373,19 @@ static bool write_scope(GString *out, const Samples *samples, const Cause *cause
 }
 
 /* Returns the affected runs with the labels of the tables, as in: 2 of 5 runs of "tree".  Free the text. */
-static char *scope_in_prose(const Samples *samples, const Cause *cause, const guint *run_counts)
+static char *scope_in_prose(const Samples *samples, const Cause *cause)
 {
     g_autoptr(GPtrArray) parts = g_ptr_array_new_with_free_func(g_free);
     guint affected = 0, complete = 0;
     for (guint v = 0; v < samples->variants->len; v++) {
         guint runs = affected_runs(samples, cause, v);
-        complete += runs >= run_counts[v];
+        complete += runs >= finished_runs(samples, v);
         if (!runs || ++affected > MAX_VARIANTS_NAMED)
             continue;
 
         GString *part = g_string_new("all runs");
-        if (runs < run_counts[v])
-            g_string_printf(part, "%u of %u runs", runs, run_counts[v]);
+        if (runs < finished_runs(samples, v))
+            g_string_printf(part, "%u of %u runs", runs, finished_runs(samples, v));
         if (samples->variants->len > 1)
             g_string_append_printf(part, " of \"%s\"", samples_label(samples, v));
         g_ptr_array_add(parts, g_string_free(part, FALSE));
@@ -426,10 +423,10 @@ static char *cause_in_prose(const Samples *samples, const Cause *cause, const ch
     return g_string_free(text, FALSE);
 }
 
-static void add_stored_notice(GPtrArray *notices, const Samples *samples, const Cause *cause, const guint *run_counts)
+static void add_stored_notice(GPtrArray *notices, const Samples *samples, const Cause *cause)
 {
     g_autoptr(GString) scope = g_string_new("");
-    bool is_partial = write_scope(scope, samples, cause, run_counts);
+    bool is_partial = write_scope(scope, samples, cause);
     bool has_several_variants = cause->runs[cause->quoted.variant] < cause->total;
 
     int variant = has_several_variants && cause->texts_differ ? (int)cause->quoted.variant : -1;
@@ -448,7 +445,7 @@ static void add_stored_notice(GPtrArray *notices, const Samples *samples, const 
         advised_keys_text(samples, cause->advice.text ? cause->advice.topic : cause->quoted.topic, cause->runs);
     notice->text = g_strconcat(remark, places, NULL);
 
-    g_autofree char *runs = scope_in_prose(samples, cause, run_counts);
+    g_autofree char *runs = scope_in_prose(samples, cause);
     if (cause->kind != CAUSE_OTHER || scope->len)
         notice->prose = cause_in_prose(samples, cause, runs, variant, point);
 }
@@ -459,7 +456,6 @@ void causes_of_results(const Samples *samples, const char *except, GPtrArray *no
     read_remarks(samples, except, &causes);
     g_ptr_array_sort(causes.list, by_importance);
 
-    g_autofree guint *run_counts = read_run_counts(samples);
     for (guint i = 0; i < MIN(causes.list->len, MAX_CAUSES); i++)
-        add_stored_notice(notices, samples, causes.list->pdata[i], run_counts);
+        add_stored_notice(notices, samples, causes.list->pdata[i]);
 }

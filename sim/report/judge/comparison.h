@@ -34,11 +34,7 @@ typedef enum {
     FINDING_UNKNOWN,            /* fewer than two pairs of runs */
 } FindingKind;
 
-/* Compares two variants.  The p-value is not adjusted yet. */
-Finding comparison_finding(DifferenceKind kind, const Samples *samples, guint variant, guint against, guint point,
-                           guint metric);
-
-/* The same for any two rows. */
+/* Compares two rows.  The p-value is not adjusted yet. */
 Finding finding_of_rows(DifferenceKind kind, const Samples *samples, RowPair rows, guint metric);
 
 /* True for a time if the runs of a row may lack the move of a client to another server.  Then no test is valid. */

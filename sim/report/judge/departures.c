@@ -23,12 +23,13 @@ static double ratio_without_departures(double ratio, double delivered, double ot
     return fmax(ratio, delivered / (delivered + other_misses));
 }
 
-static double other_misses_in(const Samples *samples, guint variant, guint point, uint32_t replication)
+static double other_misses_in(const Samples *samples, RowId row, uint32_t replication)
 {
     guint count;
-    const Sample *runs = samples_of(samples, variant, point, (guint)samples_find(samples->metrics, WHOLE), &count);
+    const Sample *runs = samples_of_named(samples, row, WHOLE, &count);
     const Sample *run = count ? bsearch(&replication, runs, count, sizeof *runs, compare_u32) : NULL;
-    double departed = samples_at(samples, variant, point, (guint)samples_find(samples->metrics, DEPARTED), replication);
+    double departed = samples_named_at(samples, row, DEPARTED, replication);
+
     return run && departed > 0 ? run->denominator - run->numerator - departed : NAN;
 }
 
@@ -43,7 +44,7 @@ double share_without_departures(const Samples *samples, guint variant, guint poi
     const Sample *runs = samples_of(samples, variant, point, share, &count);
     double sum = 0;
     for (const Sample *run = runs; run < runs + count; run++) {
-        double other_misses = other_misses_in(samples, variant, point, run->replication);
+        double other_misses = other_misses_in(samples, (RowId){ variant, point }, run->replication);
         sum += ratio_without_departures(run->value, run->numerator, other_misses);
     }
     return sum / count;
@@ -53,7 +54,7 @@ double expected_without_departures(const Samples *samples, RowId row, const char
 {
     if (!applies_to(share) || samples_find(samples->metrics, DEPARTED) < 0)
         return run->denominator;
-    return fmin(run->denominator, run->numerator + other_misses_in(samples, row.variant, row.point, run->replication));
+    return fmin(run->denominator, run->numerator + other_misses_in(samples, row, run->replication));
 }
 
 double run_share_without_departures(const RunResult *result, const char *share)

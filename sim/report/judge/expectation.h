@@ -26,6 +26,9 @@ void expectation_look_up(const Plan *plan, Samples *samples);
 /* True if the expectation is about this variant at this sweep point. */
 bool expectation_applies(const Expect *expect, const Plan *plan, uint32_t variant, uint32_t point);
 
+/* The same for the scenario with this index in the plan, if the results have its row.  Then it sets *row. */
+bool expectation_finds_row(const Expect *expect, const Plan *plan, const Samples *samples, uint32_t index, RowId *row);
+
 /* The verdict in one row, with the mean, pooled ratio or difference that it is about. */
 typedef struct {
     RowId row;
@@ -66,9 +69,6 @@ bool expectation_needs_end(const Expect *expect);
 /* Says why a verdict fails although its value may meet the limit, such as "4 of 10 runs never recover".  Returns NULL if
  * that is not the reason.  Free the text. */
 char *expectation_unended_text(const Samples *samples, const Verdict *verdict);
-
-/* True if the value of one of the two variants is a lower bound, so that their true difference could miss the goal. */
-bool expectation_difference_may_miss(const Expect *expect, const Samples *samples, guint variant, guint point);
 
 /* True if a value in this row is a lower bound, and the true one could miss the expectation. */
 bool expectation_rests_on_bound(const Expect *expect, const Samples *samples, guint variant, guint point);

@@ -91,16 +91,14 @@ void goal_rows_judge(const Plan *plan, Samples *samples)
     for (guint goal = 0; goal < goals->len; goal++)
         samples->goal_metrics[goal] = g_intern_string(((const Expect *)goals->pdata[goal])->metric);
 
-    guint points = samples->points->len, count = samples->variants->len * points;
-    samples->goal_rows = g_new(GoalRow, count);
-    for (guint i = 0; i < count; i++) {
-        RowId row = { i / points, i % points };
+    samples->goal_rows = g_new(GoalRow, row_count(samples));
+    FOR_ROWS (row, samples) {
         GoalRow all = judge_goal(&without_claims, 0, samples, row);
         for (guint goal = 1; goal < goals->len; goal++)
             all = combine(all, judge_goal(&without_claims, goal, samples, row));
         for (guint goal = 0; goal < goals->len && !is_miss(&all); goal++)
             all.omits_publications |= goal_omits_publications(goals->pdata[goal], samples, row);
-        samples->goal_rows[i] = all;
+        samples->goal_rows[row_index(samples, row)] = all;
     }
 }
 

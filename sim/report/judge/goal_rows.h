@@ -32,7 +32,7 @@ void goal_rows_judge(const Plan *plan, Samples *samples);
 
 static inline const GoalRow *goal_row(const Samples *samples, RowId row)
 {
-    return &samples->goal_rows[row.variant * samples->points->len + row.point];
+    return &samples->goal_rows[row_index(samples, row)];
 }
 
 /* True if the rows have verdicts, and these differ in more than their proof. */

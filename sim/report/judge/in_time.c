@@ -38,8 +38,7 @@ static GArray *choose_limits(const Samples *samples, const char *ratio)
     SimTime low = SIM_NEVER;
     SimTime high = 0;
     SimTime last_deadline = 0;
-    for (guint i = 0; i < row_count(samples); i++) {
-        RowId row = { i / samples->points->len, i % samples->points->len };
+    FOR_ROWS (row, samples) {
         SimTime median = latencies_quantile(samples, ratio, row, MEDIAN);
         SimTime tail = latencies_quantile(samples, ratio, row, TAIL);
         SimTime deadline = row_deadline(samples, row);

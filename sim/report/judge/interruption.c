@@ -98,16 +98,6 @@ char *interruption_undefined_text(const Samples *samples)
 
 /* ---- limits of lateness ---- */
 
-static double limit_of(const Samples *samples, RowId row)
-{
-    return samples_named(samples, row.variant, row.point, INTERRUPTION_LIMIT).value;
-}
-
-static RowId row_at(const Samples *samples, guint i)
-{
-    return (RowId){ i / samples->points->len, i % samples->points->len };
-}
-
 static void explain_replaced_metric(GPtrArray *footnotes)
 {
     ResultNotice *note =
@@ -121,8 +111,8 @@ void interruption_explain(const Samples *samples, GPtrArray *footnotes)
 {
     bool with_deadline = false;
     bool without_deadline = false;
-    for (guint i = 0; i < samples->variants->len * samples->points->len; i++) {
-        bool is_set = row_deadline(samples, row_at(samples, i)) != SIM_NEVER;
+    FOR_ROWS (row, samples) {
+        bool is_set = row_deadline(samples, row) != SIM_NEVER;
         with_deadline |= is_set;
         without_deadline |= !is_set;
     }
@@ -139,8 +129,9 @@ void interruption_explain(const Samples *samples, GPtrArray *footnotes)
 static char *common_deadline(const Samples *samples)
 {
     double microseconds = 1;
-    for (guint i = 0; i < samples->variants->len * samples->points->len; i++)
-        microseconds = fmax(microseconds, 1e3 * limit_of(samples, row_at(samples, i)));
+    FOR_ROWS (row, samples)
+        microseconds =
+            fmax(microseconds, 1e3 * samples_named(samples, row.variant, row.point, INTERRUPTION_LIMIT).value);
 
     double step = 1;
     while (microseconds > 100 * step)

@@ -34,7 +34,7 @@ static double failure_delay(const Samples *samples, const RowFacts *winner, cons
 {
     static const char *const start[] = { "at", NULL };
     double delay = winner->during.first - rival->during.first;
-    return fabs(delay) > 0 && failure_periods_differ_by(samples, start) ? delay : 0;
+    return fabs(delay) > 0 && failure_periods_differ(samples, start) ? delay : 0;
 }
 
 /* In seconds; NaN if it is unknown. */
@@ -48,13 +48,9 @@ static StreamEnd end_of_workload(const Samples *samples, RowId row, const char *
     static const char sql[] =
         "SELECT avg(first), avg(span / steps) FROM (SELECT min(published_s) AS first, "
         "  max(published_s) - min(published_s) AS span, max(max(publication) - min(publication), 1) AS steps "
-        "  FROM run JOIN publication ON publication.run = run.id WHERE " QUERY_RUNS
-        "  AND workload = ?4 AND variant = ?5 AND point = ?6 GROUP BY run.id)";
-    g_autoptr(sqlite3_stmt) query = query_of_runs(samples, sql, name);
-    if (query) {
-        sqlite3_bind_text(query, 5, samples_variant(samples, row.variant), -1, SQLITE_STATIC);
-        sqlite3_bind_text(query, 6, samples_point(samples, row.point), -1, SQLITE_STATIC);
-    }
+        "  FROM run JOIN publication ON publication.run = run.id WHERE " QUERY_ROW
+        "  AND workload = ?4 GROUP BY run.id)";
+    g_autoptr(sqlite3_stmt) query = query_of_row(samples, row, sql, name);
     if (!sql_next(query))
         return (StreamEnd){ NAN, NAN };
 
@@ -73,18 +69,6 @@ static bool ends_before(StreamEnd end, double time)
     return time - end.last > almost_one * end.interval;
 }
 
-static GPtrArray *workload_names(const Samples *samples, RowId row)
-{
-    const GPtrArray *sections = settings_of(samples, row.variant, row.point)->sections;
-    GPtrArray *names = g_ptr_array_new();
-    for (guint i = 0; i < sections->len; i++) {
-        const Section *section = sections->pdata[i];
-        if (g_str_equal(section->kind, "workload"))
-            g_ptr_array_add(names, (gpointer)section->name);
-    }
-    return names;
-}
-
 bool lead_has_shorter_stream(const Samples *samples, RowId winner, RowId rival)
 {
     if (!is_growing(samples, winner))
@@ -98,10 +82,10 @@ bool lead_has_shorter_stream(const Samples *samples, RowId winner, RowId rival)
         return true;
 
     /* The results do not say which of several workloads has the interruption. */
-    g_autoptr(GPtrArray) names = workload_names(samples, winner);
-    for (guint i = 0; names->len > 1 && i < names->len; i++) {
-        StreamEnd end = end_of_workload(samples, winner, names->pdata[i]);
-        if (ends_before(end, end_of_workload(samples, rival, names->pdata[i]).last + delay))
+    g_autoptr(GPtrArray) sections = settings_sections(settings_of(samples, winner.variant, winner.point), "workload");
+    for (guint i = 0; sections->len > 1 && i < sections->len; i++) {
+        const char *name = ((const Section *)sections->pdata[i])->name;
+        if (ends_before(end_of_workload(samples, winner, name), end_of_workload(samples, rival, name).last + delay))
             return true;
     }
     return false;

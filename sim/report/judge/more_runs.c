@@ -34,17 +34,16 @@ bool outage_matters(const Samples *samples, guint variant, guint point)
     if (validity_of(samples, variant, point)->runs_needed == 0)
         return false;
 
-    bool meets_goal = samples->goal_needs && samples->goal_needs[variant * samples->points->len + point].is_met;
+    bool meets_goal = samples->goal_needs && samples->goal_needs[row_index(samples, (RowId){ variant, point })].is_met;
     return meets_goal || is_leader(samples, variant, point);
 }
 
 double outage_runs_needed(const Samples *samples)
 {
     double needed = 0;
-    for (guint v = 0; v < samples->variants->len; v++)
-        for (guint p = 0; p < samples->points->len; p++)
-            if (outage_matters(samples, v, p))
-                needed = fmax(needed, validity_of(samples, v, p)->runs_needed);
+    FOR_ROWS (row, samples)
+        if (outage_matters(samples, row.variant, row.point))
+            needed = fmax(needed, validity_of(samples, row.variant, row.point)->runs_needed);
     return needed;
 }
 
@@ -58,13 +57,7 @@ bool goals_lack_runs(const Samples *samples)
 
 static bool auto_adds_runs(const Samples *samples, uint64_t most)
 {
-    for (guint row = 0; row < row_count(samples); row++) {
-        const Ini *settings = settings_of(samples, row / samples->points->len, row % samples->points->len);
-        if (g_strcmp0(settings_value(settings, "scenario", "run-on"), "sockets") == 0)
-            return false;
-    }
-
-    if (settings_of_experiment(samples, "first-replication"))
+    if (samples_have_sockets(samples) || settings_of_experiment(samples, "first-replication"))
         return false;
     return MIN(affordable_estimate(samples->db, row_count(samples)), most) > samples->replications;
 }
@@ -80,8 +73,7 @@ char *more_runs_request(const Samples *samples, double needed)
     for (guint row = 0; samples->goal_needs && row < row_count(samples); row++)
         needed = fmax(needed, samples->goal_needs[row].runs);
 
-    const char *precision = settings_of_experiment(samples, "precision");
-    if (needed > most && precision && g_ascii_strcasecmp(precision, "off") != 0)
+    if (needed > most && samples_have_precision(samples))
         return g_strdup_printf("use --replications %.0f --set scenario.replications-max=%.0f", needed, needed);
     return needed > 0 ? g_strdup_printf("use --replications %.0f", needed) : g_strdup("use more replications");
 }

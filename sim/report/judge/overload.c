@@ -61,14 +61,9 @@ typedef struct {
 /* Removes the runs of a row that have REMARK_LOAD_PASSED from a set of replications. */
 static void remove_passed(const Samples *samples, guint variant, guint point, GHashTable *runs)
 {
-    static const char sql[] = "SELECT replication FROM run JOIN remark ON remark.run = run.id WHERE " QUERY_RUNS
-                              " AND topic = ?4 AND variant = ?5 AND point = ?6";
-    g_autoptr(sqlite3_stmt) row = query_of_runs(samples, sql, REMARK_LOAD_PASSED);
-    if (!row)
-        return;
-
-    sqlite3_bind_text(row, 5, samples_variant(samples, variant), -1, SQLITE_STATIC);
-    sqlite3_bind_text(row, 6, samples->points->pdata[point], -1, SQLITE_STATIC);
+    static const char sql[] =
+        "SELECT replication FROM run JOIN remark ON remark.run = run.id WHERE topic = ?4 AND " QUERY_ROW;
+    g_autoptr(sqlite3_stmt) row = query_of_row(samples, (RowId){ variant, point }, sql, REMARK_LOAD_PASSED);
     while (sql_next(row))
         g_hash_table_remove(runs, GUINT_TO_POINTER(sqlite3_column_int64(row, 0)));
 }

@@ -79,14 +79,14 @@ static bool is_deterministic(const Expect *expect, const Samples *samples, RowId
 /* A difference holds only with its whole interval.  But that of equal differences has no width, however few they are. */
 static DoubtKind doubt_of_difference(const Expect *expect, const Samples *samples, RowId row)
 {
-    guint against = (guint)samples_find(samples->variants, expect->against);
-    if (comparison_may_lack_move(samples, (RowPair){ row, { against, row.point } }, expect->metric))
+    RowPair rows = { row, { (guint)samples_find(samples->variants, expect->against), row.point } };
+    if (comparison_may_lack_move(samples, rows, expect->metric))
         return DOUBT_MOVE;
     if (!is_delivery_ratio(expect->metric) || expectation_holds(expect, 0))
         return DOUBT_NONE;
 
     guint metric = (guint)samples_find(samples->metrics, expect->metric);
-    Finding finding = comparison_finding(DIFFERENCE_REPORTED, samples, row.variant, against, row.point, metric);
+    Finding finding = finding_of_rows(DIFFERENCE_REPORTED, samples, rows, metric);
     if (finding.is_void)
         return DOUBT_PENDING;
 
@@ -174,13 +174,11 @@ static double runs_to_prove(const Expect *expect, const Samples *samples, const 
 /* Judges the row with this index in the plan.  Returns false if the expectation does not apply to it. */
 static bool doubt_of_row(const Expect *expect, const Plan *plan, const Samples *samples, uint32_t index, Doubt *doubt)
 {
-    uint32_t v = index / plan->point_count, p = index % plan->point_count;
-    int variant = samples_find(samples->variants, plan->variants[v]);
-    int point = samples_find(samples->points, plan->points[p].json);
-    if (variant < 0 || point < 0 || !expectation_applies(expect, plan, v, p))
+    RowId row;
+    if (!expectation_finds_row(expect, plan, samples, index, &row))
         return false;
 
-    *doubt = (Doubt){ .verdict = expectation_in_row(expect, samples, (RowId){ (guint)variant, (guint)point }) };
+    *doubt = (Doubt){ .verdict = expectation_in_row(expect, samples, row) };
     if (doubt->verdict.holds) /* a search has rows without runs */
         doubt->kind = doubt_kind(expect, samples, &doubt->verdict);
     if (doubt->kind == DOUBT_CHANCE)
@@ -214,7 +212,7 @@ static bool runs_can_remove(const Doubt *doubt)
 void proof_judge(const Plan *plan, Samples *samples, GArray *verdicts)
 {
     g_free(samples->goal_needs);
-    samples->goal_needs = g_new0(GoalNeed, (size_t)samples->variants->len * samples->points->len);
+    samples->goal_needs = g_new0(GoalNeed, row_count(samples));
 
     for (guint k = 0; k < verdicts->len; k++) {
         Verdict *verdict = &g_array_index(verdicts, Verdict, k);
@@ -224,8 +222,7 @@ void proof_judge(const Plan *plan, Samples *samples, GArray *verdicts)
             if (!doubt_of_row(verdict->expect, plan, samples, i, &doubt))
                 continue;
 
-            RowId row = doubt.verdict.row;
-            GoalNeed *need = &samples->goal_needs[row.variant * samples->points->len + row.point];
+            GoalNeed *need = &samples->goal_needs[row_index(samples, doubt.verdict.row)];
             need->is_met |= doubt.verdict.holds;
             verdict->is_proven &= doubt.kind == DOUBT_NONE;
             if (!verdict->holds || !runs_can_remove(&doubt))

@@ -38,7 +38,7 @@ bool caveat_share_earns_mark(double share, const char *metric);
 bool caveat_is_partial(const Samples *samples, guint variant, guint point, const char *metric);
 
 /* True if a value is unmarked, although its share would be low with the misses by departure. */
-bool caveat_omits_many_departures(const Samples *samples, guint variant, guint point, const char *metric);
+bool caveat_omits_many_departures(const Samples *samples, RowId row, const char *metric);
 
 /* Says why caveat_is_partial() holds in a row, such as "delivery ratio below 99 %".  The text is never freed. */
 const char *caveat_condition(const Samples *samples, guint variant, guint point, const char *metric);

@@ -10,7 +10,7 @@
 /* A NULL for the variant or the point selects all. */
 static const char first_run[] =
     "SELECT text, variant, point, replication FROM violation JOIN run ON run.id = violation.run "
-    "WHERE status = 'done' AND replication BETWEEN ?1 AND ?2 AND (?3 = 0 OR run.id = ?3) AND metric = ?4 "
+    "WHERE " QUERY_RUNS " AND metric = ?4 "
     "AND variant = coalesce(?5, variant) AND point = coalesce(?6, point) ORDER BY run.id LIMIT 1";
 
 /* Returns NULL if no such run violates the guarantee.  Free the text. */

@@ -13,6 +13,7 @@
 #include "report/stored/latencies.h"
 #include "report/stored/model_use.h"
 #include "report/stored/work.h"
+#include "scenario/own/time_metrics.h"
 
 /* ---- values that cannot be compared ---- */
 
@@ -70,17 +71,13 @@ static bool is_worse_despite_advantage(const Samples *samples, const Finding *fi
            (of_larger == FLAW_LOWER_BOUND || of_larger == FLAW_OMITS_TAIL);
 }
 
-static bool omits_departures(const Samples *samples, RowId row, const char *metric)
-{
-    return caveat_omits_many_departures(samples, row.variant, row.point, metric);
-}
-
 /* One row leaves out the nodes that went down, and the other waits for them.  Only a verdict that would hold if these
  * misses earned a star remains. */
 static bool treats_departures_unequally(const Samples *samples, const Finding *finding)
 {
     RowId base = finding->rows.base, other = finding->rows.other;
-    if (!omits_departures(samples, base, finding->metric) && !omits_departures(samples, other, finding->metric))
+    if (!caveat_omits_many_departures(samples, base, finding->metric) &&
+        !caveat_omits_many_departures(samples, other, finding->metric))
         return false;
     if (row_serves_restarted_nodes(samples, base.variant, base.point) ==
         row_serves_restarted_nodes(samples, other.variant, other.point))
@@ -88,7 +85,7 @@ static bool treats_departures_unequally(const Samples *samples, const Finding *f
 
     RowId low, high;
     return !is_tail(finding->metric) || !order_rows(finding, &low, &high) ||
-           omits_departures(samples, low, finding->metric);
+           caveat_omits_many_departures(samples, low, finding->metric);
 }
 
 static bool is_unfinished(Flaw flaw)
@@ -134,7 +131,8 @@ static bool lead_comes_from_misses(const Samples *samples, const char *metric, R
     if (!times_are_stored(samples, metric))
         return true;
 
-    Finding race = finding_of_difference(samples, rows, ratio, percentile_race(samples, metric, rows));
+    Paired in_time = percentile_race(samples, metric, rows, percentile_level(declared));
+    Finding race = finding_of_difference(samples, rows, ratio, in_time);
     const Estimate *lead = &race.paired.difference;
     return !(lead->value > 0 && (estimate_is_constant(lead) || finding_is_significant(&race)));
 }
@@ -230,7 +228,7 @@ static void drop_lone_probable_winners(const Samples *samples, Baseline baseline
 
 Finding *decided_findings(const Samples *samples, Baseline baseline, guint metric)
 {
-    guint count = samples->variants->len * samples->points->len;
+    guint count = row_count(samples);
     Finding *findings = baseline_findings(DIFFERENCE_REPORTED, samples, baseline, metric);
     for (guint i = 0; i < count; i++)
         findings[i].decision = decide(samples, findings[i]);

@@ -69,12 +69,8 @@ static void add_differing_keys(GPtrArray *keys, const Description *setup, guint 
     g_autoptr(GArray) differences = section_differences(first, of_first, second, of_second);
     for (guint i = 0; i < differences->len; i++) {
         const char *key = g_array_index(differences, SettingDifference, i).key;
-        if (!has_effect(setup, start + a.place, a.title, key) && !has_effect(setup, start + b.place, b.title, key))
-            continue;
-
-        g_autofree char *quoted = g_strdup_printf("\"%s\"", key);
-        if (!g_ptr_array_find_with_equal_func(keys, quoted, g_str_equal, NULL))
-            g_ptr_array_add(keys, g_steal_pointer(&quoted));
+        if (has_effect(setup, start + a.place, a.title, key) || has_effect(setup, start + b.place, b.title, key))
+            texts_add_once(keys, g_strdup_printf("\"%s\"", key));
     }
 }
 
@@ -190,9 +186,9 @@ static GPtrArray *merged_sentences(const Description *setup, const char *title)
 
         g_auto(Description) alike = description_of_variants(setup, places);
         alike.is_terse = true;
-        g_autofree char *sentence = failure_sentence(&alike, section);
-        if (sentence && !g_ptr_array_find_with_equal_func(sentences, sentence, g_str_equal, NULL))
-            g_ptr_array_add(sentences, g_steal_pointer(&sentence));
+        char *sentence = failure_sentence(&alike, section);
+        if (sentence)
+            texts_add_once(sentences, sentence);
     }
     return sentences;
 }
@@ -308,10 +304,8 @@ char *setup_caption(const Samples *samples, const GArray *variants, const GArray
 {
     g_auto(Description) setup = description_new(samples, variants, points);
     Range nodes = RANGE_EMPTY;
-    for (guint i = 0; i < setup.rows->len; i++) {
-        const RowId *row = description_row(&setup, i);
-        range_add(&nodes, timelines_cached(samples)[row_index(samples, row->variant, row->point)].nodes);
-    }
+    for (guint i = 0; i < setup.rows->len; i++)
+        range_add(&nodes, row_timeline(samples, *description_row(&setup, i))->nodes);
     phrase_count(&setup, "The network has ", nodes, "node");
     if (!setup.text->len)
         g_string_append(setup.text, "The number of nodes is not recorded");

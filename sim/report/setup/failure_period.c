@@ -14,8 +14,8 @@ typedef struct {
 static FailurePeriod period_of(const Samples *samples)
 {
     FailurePeriod period = { .first = RANGE_EMPTY, .last = RANGE_EMPTY, .reaches_end = true };
-    for (guint i = 0; i < row_count(samples); i++) {
-        const RowFacts *facts = row_facts(samples, i % samples->variants->len, i / samples->variants->len);
+    FOR_ROWS (row, samples) {
+        const RowFacts *facts = row_facts(samples, row.variant, row.point);
         if (facts->periods_differ)
             return (FailurePeriod){ .are_several = true };
 

@@ -42,9 +42,7 @@ static bool add_mixed_counts(Description *setup, const Section *section)
 
         const char *count = settings_value(settings, section->title, "count");
         g_autofree char *inflected = domain_noun_for(noun, g_str_equal(count, "1") ? 1 : 2);
-        g_autofree char *size = g_strconcat(count, NO_BREAK, inflected, NULL);
-        if (!g_ptr_array_find_with_equal_func(sizes, size, g_str_equal, NULL))
-            g_ptr_array_add(sizes, g_steal_pointer(&size));
+        texts_add_once(sizes, g_strconcat(count, NO_BREAK, inflected, NULL));
     }
     if (sizes->len > MAX_LISTED)
         return false;

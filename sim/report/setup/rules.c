@@ -120,11 +120,6 @@ bool transports_are_connections(const Description *setup)
     return setup->transports == BY_CONNECTIONS;
 }
 
-static bool transports_differ(const Description *setup)
-{
-    return (setup->transports & (setup->transports - 1)) != 0;
-}
-
 /* The measured transports leave out a communication model. */
 static bool has_carrier(const Description *setup, guint i)
 {
@@ -206,7 +201,8 @@ static void append_datagram_rows(GString *text, const Description *setup)
 
 static void explain_transport(const Description *setup, GPtrArray *footnotes)
 {
-    if (setup->transports <= BY_DATAGRAMS || !transports_differ(setup))
+    bool has_several = (setup->transports & (setup->transports - 1)) != 0;
+    if (!has_several)
         return;
 
     g_autoptr(GString) text = g_string_new("Connections resend lost messages, and add 80 B per segment.");
@@ -235,20 +231,12 @@ static bool catches_up(const Description *setup, guint i)
     return phrases && phrases->catches_up;
 }
 
-static bool some_catch_up(const Description *setup)
-{
-    for (guint i = 0; i < setup->variants; i++)
-        if (catches_up(setup, i))
-            return true;
-    return false;
-}
-
 /* A plug-in need not declare that it catches up, so the runs must confirm that a protocol does not. */
 bool cannot_catch_up(const Description *setup, guint place)
 {
     const double negligible = 0.001; /* of all deliveries; a copy can be in flight while a node restarts */
     const VariantPhrases *phrases = variant_phrases(setup->samples, description_row(setup, place)->variant);
-    if (!phrases || !phrases->restarts || phrases->catches_up || *phrases->catch_up || !some_catch_up(setup))
+    if (!phrases || !phrases->restarts || phrases->catches_up || *phrases->catch_up || !count_rows(setup, catches_up))
         return false;
     if (description_is_planned(setup))
         return false;
@@ -279,7 +267,7 @@ static const char *catch_up_line(const Description *setup)
         if (phrases && *phrases->catch_up)
             line = phrases->catch_up;
     }
-    return some_catch_up(setup) ? line : NULL;
+    return count_rows(setup, catches_up) ? line : NULL;
 }
 
 static bool has_catch_up_key(const Description *setup, guint i)

@@ -6,13 +6,11 @@
 
 bool cases_change_failures(const Samples *samples)
 {
-    const GPtrArray *sections = settings_shared(samples, NULL)->sections;
-    for (guint i = 0; i < sections->len; i++) {
-        const Section *section = sections->pdata[i];
-        if (g_str_equal(section->kind, "failure") &&
-            any_layer_sets(settings_layers(samples)->of_cases, section->title, NULL))
+    g_autoptr(GPtrArray) sections = settings_sections(settings_shared(samples, NULL), "failure");
+    for (guint i = 0; i < sections->len; i++)
+        if (any_layer_sets(settings_layers(samples)->of_cases, ((const Section *)sections->pdata[i])->title, NULL))
             return true;
-    }
+
     return false;
 }
 

@@ -14,14 +14,14 @@
 #include "report/stored/row_facts.h"
 #include "report/setup/setup_private.h"
 #include "report/setup/setup_sections.h"
+#include "report/stored/written.h"
 #include "scenario/look.h"
 #include "world/features/note_topics.h"
 
 /* Returns NULL if the kind varies, or is that of a plug-in, which need not be loaded when the results are read. */
 static const Variant *built_in_kind(const Description *setup, const Section *section)
 {
-    const char *name = description_shared(setup, section->title, "kind");
-    const Variant *kind = name ? category_find(category_of("failure"), name, NULL) : NULL;
+    const Variant *kind = kind_named("failure", description_shared(setup, section->title, "kind"));
     return kind && !registry_is_added(kind) ? kind : NULL;
 }
 
@@ -37,8 +37,7 @@ static char *metric_of(const Section *section, const char *what)
 static Range percent_of_all(const Description *setup, const Section *section, const char *key)
 {
     for (guint i = 0; i < setup->rows->len; i++) {
-        const RowId *row = description_row(setup, i);
-        const Section *own = settings_section(settings_of(setup->samples, row->variant, row->point), section->title);
+        const Section *own = settings_section(description_settings(setup, i), section->title);
         if (own && !section_entry(own, key))
             return RANGE_EMPTY;
     }
@@ -58,8 +57,7 @@ static double nodes_of_row(const Description *setup, guint i)
     if (written && parse_number(written, &nodes, NULL))
         return nodes;
 
-    const RowId *row = description_row(setup, i);
-    return timelines_cached(setup->samples)[row_index(setup->samples, row->variant, row->point)].nodes;
+    return row_timeline(setup->samples, *description_row(setup, i))->nodes;
 }
 
 /* The number of spared sources is not stored, but a run has a remark if they leave fewer nodes than `count`. */
@@ -89,7 +87,7 @@ static Range nodes_hit(const Description *setup, const Section *section, const P
         const RowId *row = description_row(setup, i);
         Estimate stored = samples_named(setup->samples, row->variant, row->point, metric);
         size_t runs = samples_named(setup->samples, row->variant, row->point, "events").count;
-        const Ini *settings = settings_of(setup->samples, row->variant, row->point);
+        const Ini *settings = description_settings(setup, i);
         if ((!runs && !description_is_planned(setup)) || !settings_section(settings, section->title))
             continue;
 
@@ -362,17 +360,12 @@ static char *phrase_of(const Description *setup, const Section *section, PhraseF
     return g_string_free(phrase.text, FALSE);
 }
 
-static const char *value_in_row(const Description *setup, guint i, const Section *section, const char *key)
-{
-    return settings_value(description_settings(setup, i), section->title, key);
-}
-
 /* One sentence cannot describe rows with different kinds, or rows with and without failure domains.  Returns a text
  * that is equal for rows of the same form; NULL if the row lacks the section. */
 static const char *form_in_row(const Description *setup, guint i, const Section *section)
 {
-    const char *kind = value_in_row(setup, i, section, "kind");
-    const char *domains = value_in_row(setup, i, section, DOMAINS_KEY);
+    const Section *own = settings_section(description_settings(setup, i), section->title);
+    const char *kind = written_value(own, "kind"), *domains = written_value(own, DOMAINS_KEY);
     g_autofree char *form = g_strconcat(kind, domains && !g_str_equal(domains, "off") ? " of domains" : "", NULL);
     return g_intern_string(form);
 }
@@ -414,8 +407,7 @@ static void add_form(const Description *setup, const Section *section, guint fir
     own.rows = rows;
     own.told = told;
 
-    const RowId *row = description_row(setup, first);
-    const Section *keys = settings_section(settings_of(setup->samples, row->variant, row->point), section->title);
+    const Section *keys = settings_section(description_settings(setup, first), section->title);
     description_tell(&own, keys->title, "kind");
     add_phrase(&own, keys, FORM_SENTENCE);
     if (with_keys)
@@ -455,12 +447,10 @@ char *failure_sentence(const Description *setup, const Section *section)
 static void add_sources_apart(Description *setup, const Section *section)
 {
     g_autofree char *name = metric_of(section, FAILURE_METRIC_SOURCES_APART);
-    int metric = samples_find(setup->samples->metrics, name);
     Range apart = RANGE_EMPTY, runs = RANGE_EMPTY;
-    for (guint i = 0; metric >= 0 && i < setup->rows->len; i++) {
-        const RowId *row = description_row(setup, i);
+    for (guint i = 0; i < setup->rows->len; i++) {
         guint count, above_zero = 0;
-        const Sample *list = samples_of(setup->samples, row->variant, row->point, (guint)metric, &count);
+        const Sample *list = samples_of_named(setup->samples, *description_row(setup, i), name, &count);
         for (guint r = 0; r < count; r++)
             above_zero += list[r].value > 0;
 

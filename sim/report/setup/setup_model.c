@@ -5,6 +5,7 @@
 #include "registry.h"
 #include "report/stored/row_facts.h"
 #include "report/setup/sentences.h"
+#include "report/stored/written.h"
 #include "scenario/cases.h"
 
 void setup_tell_stored_phrases(Description *setup)
@@ -25,49 +26,12 @@ void setup_tell_stored_phrases(Description *setup)
 
 /* ---- workloads ---- */
 
-/* True if a workload makes one publication in each topic of its group at a time. */
-static bool publishes_in_each_topic(const Description *setup, const char *section, const Variant *kind)
-{
-    const char *group = description_shared(setup, section, "group");
-    const char *assignment = description_effective(setup, section, params_find(kind->params, "to-topics"));
-    if (!group || g_strcmp0(assignment, "all") != 0)
-        return false;
-
-    g_autofree char *title = g_strconcat("group ", group, NULL);
-    return description_values(setup, title, "topics").text != NULL;
-}
-
-static void add_pace(Description *setup, const char *section, const Variant *kind)
-{
-    KeyValues burst = description_values(setup, section, "burst");
-    bool is_single = g_strcmp0(description_shared(setup, section, "publications"), "1") == 0;
-    if (is_single)
-        description_tell(setup, section, "interval rate burst burst-every");
-    if (burst.varies || is_single)
-        return;
-
-    const char *interval = description_effective(setup, section, params_find(kind->params, "interval"));
-    gsize start = setup->text->len;
-    if (burst.text) {
-        phrase_shared(setup, ", in bursts of ", section, "burst");
-        phrase_shared(setup, " every ", section, "burst-every");
-    } else if (description_values(setup, section, "rate").text) {
-        phrase_shared(setup, ", at ", section, "rate");
-    } else if (interval) {
-        description_tell(setup, section, "interval");
-        phrase_distribution(setup, ", one every ", interval);
-    }
-
-    if (setup->text->len > start && publishes_in_each_topic(setup, section, kind))
-        g_string_append(setup->text, " in each topic");
-}
-
 /* Returns NULL unless the section is a workload that has the keys of `publish` in all rows. */
 static const Variant *publishing_kind(const Description *setup, const Section *section)
 {
     const char *name =
-        strcmp(section->kind, "workload") == 0 ? description_shared(setup, section->title, "kind") : NULL;
-    const Variant *kind = name ? category_find(category_of("workload"), name, NULL) : NULL;
+        g_str_equal(section->kind, "workload") ? description_shared(setup, section->title, "kind") : NULL;
+    const Variant *kind = kind_named("workload", name);
     return kind && params_find(kind->params, "publications") ? kind : NULL;
 }
 
@@ -86,19 +50,69 @@ static const Section *only_workload(const Description *setup)
     return found;
 }
 
-static void add_size(Description *setup, const char *section, const Variant *kind)
+/* The same, but also NULL if it has no publishing_kind(). */
+static const Section *only_publisher(const Description *setup)
 {
-    if (!phrase_known(setup, " of ", section, "size"))
-        phrase_distribution(setup, " of ", description_effective(setup, section, params_find(kind->params, "size")));
+    const Section *section = only_workload(setup);
+    return section && publishing_kind(setup, section) ? section : NULL;
 }
 
-static void add_sources(Description *setup, const char *section)
+/* The value of a key of `publish`, or its default. */
+static const char *effective(const Description *setup, const Section *section, const char *key)
 {
-    const char *source = description_shared(setup, section, "source");
+    return description_effective(setup, section->title, params_find(publishing_kind(setup, section)->params, key));
+}
+
+/* True if a workload makes one publication in each topic of its group at a time. */
+static bool publishes_in_each_topic(const Description *setup, const Section *section)
+{
+    const char *group = description_shared(setup, section->title, "group");
+    const char *assignment = effective(setup, section, "to-topics");
+    if (!group || g_strcmp0(assignment, "all") != 0)
+        return false;
+
+    g_autofree char *title = g_strconcat("group ", group, NULL);
+    return description_values(setup, title, "topics").text != NULL;
+}
+
+static void add_pace(Description *setup, const Section *section, const char *key)
+{
+    KeyValues burst = description_values(setup, section->title, "burst");
+    bool is_single = g_strcmp0(description_shared(setup, section->title, "publications"), "1") == 0;
+    if (is_single)
+        description_tell(setup, section->title, "interval rate burst burst-every");
+    if (burst.varies || is_single)
+        return;
+
+    const char *interval = effective(setup, section, "interval");
+    gsize start = setup->text->len;
+    if (burst.text) {
+        phrase_shared(setup, ", in bursts of ", section->title, "burst");
+        phrase_shared(setup, " every ", section->title, "burst-every");
+    } else if (description_values(setup, section->title, "rate").text) {
+        phrase_shared(setup, ", at ", section->title, "rate");
+    } else if (interval) {
+        description_tell(setup, section->title, "interval");
+        phrase_distribution(setup, ", one every ", interval);
+    }
+
+    if (setup->text->len > start && publishes_in_each_topic(setup, section))
+        g_string_append(setup->text, " in each topic");
+}
+
+static void add_size(Description *setup, const Section *section, const char *key)
+{
+    if (!phrase_known(setup, " of ", section->title, "size"))
+        phrase_distribution(setup, " of ", effective(setup, section, "size"));
+}
+
+static void add_sources(Description *setup, const Section *section, const char *key)
+{
+    const char *source = description_shared(setup, section->title, "source");
     if (!source)
         return;
 
-    description_tell(setup, section, "source");
+    description_tell(setup, section->title, "source");
     if (written_nodes_kind(source) == NODES_EACH)
         g_string_append(setup->text, " from random nodes");
     else if (written_nodes_kind(source) == NODES_ALL)
@@ -110,11 +124,9 @@ static void add_sources(Description *setup, const char *section)
 /* Returns NULL unless the keys of the only workload name one node.  A file can give the default another name. */
 static const char *planned_source(const Description *setup)
 {
-    const Section *section = only_workload(setup);
-    const Param *param = params_find(publishing_kind(setup, section)->params, "source");
     bool has_names =
         description_values(setup, "overlay", "path").text || description_values(setup, "overlay", "node-table").text;
-    const char *source = description_effective(setup, section->title, param);
+    const char *source = effective(setup, only_workload(setup), "source");
     return source && !has_names && !source[strspn(source, G_CSET_DIGITS)] ? source : NULL;
 }
 
@@ -137,24 +149,24 @@ static const char *only_source(const Description *setup)
 
 const char *setup_only_source(const Description *setup)
 {
-    const Section *section = only_workload(setup);
-    if (!section || !publishing_kind(setup, section))
+    const Section *section = only_publisher(setup);
+    if (!section)
         return NULL;
 
     const char *written = description_values(setup, section->title, "source").text;
     return !written || g_strcmp0(written, only_source(setup)) == 0 ? only_source(setup) : NULL;
 }
 
-static void add_group(Description *setup, const char *section)
+static void add_group(Description *setup, const Section *section, const char *key)
 {
-    const char *group = description_shared(setup, section, "group");
+    const char *group = description_shared(setup, section->title, "group");
     if (!group)
         return;
 
     g_autofree char *title = g_strconcat("group ", group, NULL);
     const char *members = description_shared(setup, title, "members");
     double count;
-    description_tell(setup, section, "group");
+    description_tell(setup, section->title, "group");
     if (members && g_str_has_suffix(members, "%")) {
         phrase_value(setup, " to ", members);
         g_string_append(setup->text, " of the nodes");
@@ -170,25 +182,24 @@ static void add_group(Description *setup, const char *section)
 
 void setup_add_payload(Description *setup)
 {
-    const Section *section = only_workload(setup);
-    const Variant *kind = section ? publishing_kind(setup, section) : NULL;
-    if (!kind)
+    const Section *section = only_publisher(setup);
+    if (!section)
         return;
 
-    add_size(setup, section->title, kind);
+    add_size(setup, section, "size");
     if (setup_only_source(setup))
         description_tell(setup, section->title, "source"); /* it is the subject of the sentence */
     else if (description_values(setup, section->title, "source").text)
-        add_sources(setup, section->title);
+        add_sources(setup, section, "source");
     else
         phrase_value(setup, " from node ", only_source(setup));
-    add_group(setup, section->title);
+    add_group(setup, section, "group");
 }
 
-static void add_standby(Description *setup, const char *section, const Variant *kind)
+static void add_standby(Description *setup, const Section *section, const char *key)
 {
-    const char *standby = description_shared(setup, section, "standby");
-    const char *delay = description_effective(setup, section, params_find(kind->params, "takeover-after"));
+    const char *standby = description_shared(setup, section->title, "standby");
+    const char *delay = effective(setup, section, "takeover-after");
     if (!standby)
         return;
 
@@ -198,84 +209,82 @@ static void add_standby(Description *setup, const char *section, const Variant *
     for (guint i = 0; nodes[i]; i++)
         phrase_value(setup, i ? " or else " : ", node ", nodes[i]);
     g_string_append(setup->text, " takes over");
-    description_tell(setup, section, delay ? "standby takeover-after" : "standby");
+    description_tell(setup, section->title, delay ? "standby takeover-after" : "standby");
 }
 
-static void add_span(Description *setup, const char *section)
+static void add_span(Description *setup, const Section *section, const char *key)
 {
-    phrase_shared(setup, ", starting at ", section, "start");
-    phrase_shared(setup, ", for ", section, "duration");
+    phrase_shared(setup, ", starting at ", section->title, "start");
+    phrase_shared(setup, ", for ", section->title, "duration");
 }
 
-static void add_written_count(Description *setup, const char *section, const Variant *kind)
+static void add_written_count(Description *setup, const Section *section)
 {
-    const char *count = description_effective(setup, section, params_find(kind->params, "publications"));
-    if (description_values(setup, section, "duration").text)
+    const char *count = effective(setup, section, "publications");
+    if (description_values(setup, section->title, "duration").text)
         count = NULL;
 
     phrase_value(setup, " ", count);
     g_string_append(setup->text, g_strcmp0(count, "1") == 0 ? " publication" : " publications");
     if (count)
-        description_tell(setup, section, "publications");
+        description_tell(setup, section->title, "publications");
 }
 
-static void add_packets(Description *setup, const char *section)
+static void add_packets(Description *setup, const Section *section, const char *key)
 {
-    const char *packets = description_shared(setup, section, "packets");
-    KeyValues parts = description_values(setup, section, "packet-groups");
+    const char *packets = description_shared(setup, section->title, "packets");
+    KeyValues parts = description_values(setup, section->title, "packet-groups");
     if (!packets || g_str_equal(packets, "1") || parts.varies)
         return;
 
     g_string_append(setup->text, "; each is split into ");
     if (parts.text && !g_str_equal(parts.text, "1")) {
-        phrase_shared(setup, "", section, "packet-groups");
+        phrase_shared(setup, "", section->title, "packet-groups");
         g_string_append(setup->text, " parts of ");
     }
-    phrase_shared(setup, "", section, "packets");
+    phrase_shared(setup, "", section->title, "packets");
     g_string_append(setup->text, " packets");
-    phrase_shared(setup, setup->is_brief ? ", decoded from any " : ", of which a receiver needs any ", section,
+    phrase_shared(setup, setup->is_brief ? ", decoded from any " : ", of which a receiver needs any ", section->title,
                   "needed");
 }
 
 /* Appends the name of a workload and its keys of `publish`. */
-static void add_publications(Description *setup, const Section *section, const Variant *kind)
+static void add_publications(Description *setup, const Section *section)
 {
     phrase_value(setup, "\"", section->name);
     g_string_append(setup->text, "\":");
-    add_written_count(setup, section->title, kind);
-    add_size(setup, section->title, kind);
-    add_sources(setup, section->title);
-    add_group(setup, section->title);
-    add_pace(setup, section->title, kind);
-    add_span(setup, section->title);
+    add_written_count(setup, section);
+    add_size(setup, section, "size");
+    add_sources(setup, section, "source");
+    add_group(setup, section, "group");
+    add_pace(setup, section, "interval");
+    add_span(setup, section, "start");
     description_tell(setup, section->title, "kind");
-    add_packets(setup, section->title);
-    add_standby(setup, section->title, kind);
+    add_packets(setup, section, "packets");
+    add_standby(setup, section, "standby");
 }
 
 /* Describes one of several workloads, or one of a plug-in. */
 static void add_workload(Description *setup, const Section *section)
 {
-    const Variant *kind = publishing_kind(setup, section);
-    if (!kind) {
+    if (!publishing_kind(setup, section)) {
         phrase_section(setup, section);
         return;
     }
 
     phrase_new_line(setup);
     g_string_append(setup->text, "; ");
-    add_publications(setup, section, kind);
+    add_publications(setup, section);
     phrase_other_keys(setup, section);
 }
 
 bool setup_has_constant_interval(const Description *setup)
 {
-    const Section *section = only_workload(setup);
-    const Variant *kind = section ? publishing_kind(setup, section) : NULL;
-    if (!kind || g_strcmp0(description_shared(setup, section->title, "publications"), "1") == 0)
+    const Section *section = only_publisher(setup);
+    if (!section || g_strcmp0(description_shared(setup, section->title, "publications"), "1") == 0)
         return false;
 
-    const char *interval = description_effective(setup, section->title, params_find(kind->params, "interval"));
+    const char *interval = effective(setup, section, "interval");
     KeyValues burst = description_values(setup, section->title, "burst");
     return !burst.text && !burst.varies && !description_values(setup, section->title, "rate").text && interval &&
            parse_duration(interval, &(SimTime){ 0 }, NULL);
@@ -304,15 +313,14 @@ static void add_membership(Description *setup, const Section *section)
 
 void setup_add_pace(Description *setup)
 {
-    const Section *section = only_workload(setup);
-    const Variant *kind = section ? publishing_kind(setup, section) : NULL;
-    if (kind) {
-        add_pace(setup, section->title, kind);
+    const Section *section = only_publisher(setup);
+    if (section) {
+        add_pace(setup, section, "interval");
         if (description_is_planned(setup))
-            add_span(setup, section->title);
+            add_span(setup, section, "start");
         description_tell(setup, section->title, "kind publications start duration");
-        add_packets(setup, section->title);
-        add_standby(setup, section->title, kind);
+        add_packets(setup, section, "packets");
+        add_standby(setup, section, "standby");
         phrase_other_keys(setup, section);
     } else {
         phrase_sections(setup, "workload", "workloads", add_workload);
@@ -322,13 +330,12 @@ void setup_add_pace(Description *setup)
 
 void setup_add_planned_workloads(Description *setup)
 {
-    const Section *section = only_workload(setup);
-    const Variant *kind = section ? publishing_kind(setup, section) : NULL;
-    if (kind) {
+    const Section *section = only_publisher(setup);
+    if (section) {
         g_string_append_c(setup->text, ';');
         if (setup_only_source(setup))
             g_string_append_printf(setup->text, " node %s sends", setup_only_source(setup));
-        add_written_count(setup, section->title, kind);
+        add_written_count(setup, section);
         setup_add_payload(setup);
     }
     setup_add_pace(setup);
@@ -349,12 +356,11 @@ static bool is_in_all_variants(const Samples *samples, const Section *section)
 
 static void own_workload_clause(Description *setup, const Section *section, const char *key)
 {
-    const Variant *kind = publishing_kind(setup, section);
-    if (!kind || is_in_all_variants(setup->samples, section))
+    if (!publishing_kind(setup, section) || is_in_all_variants(setup->samples, section))
         return;
 
     g_string_append(setup->text, "; workload ");
-    add_publications(setup, section, kind);
+    add_publications(setup, section);
 }
 
 /* A workload that another variant or case lacks gets one whole sentence. */
@@ -377,14 +383,13 @@ static void add_workload_name(Description *setup, const Section *section)
 
 static void count_clause(Description *setup, const Section *section, const char *key)
 {
-    const Variant *kind = publishing_kind(setup, section);
-    if (!kind)
+    if (!publishing_kind(setup, section))
         return;
 
     g_string_append(setup->text, "; ");
     add_workload_name(setup, section);
     g_string_truncate(setup->text, setup->text->len - 1); /* the count begins with a blank */
-    add_written_count(setup, section->title, kind);
+    add_written_count(setup, section);
 }
 
 const SectionWording count_wording = { "workload", NULL, (const Clause[]){ { "publications", count_clause }, { 0 } } };
@@ -396,49 +401,14 @@ static bool add_workload_subject(Description *setup, const Section *section)
     return publishing_kind(setup, section) != NULL;
 }
 
-static void size_clause(Description *setup, const Section *section, const char *key)
-{
-    add_size(setup, section->title, publishing_kind(setup, section));
-}
-
-static void source_clause(Description *setup, const Section *section, const char *key)
-{
-    add_sources(setup, section->title);
-}
-
-static void group_clause(Description *setup, const Section *section, const char *key)
-{
-    add_group(setup, section->title);
-}
-
-static void pace_clause(Description *setup, const Section *section, const char *key)
-{
-    add_pace(setup, section->title, publishing_kind(setup, section));
-}
-
-static void span_clause(Description *setup, const Section *section, const char *key)
-{
-    add_span(setup, section->title);
-}
-
-static void standby_clause(Description *setup, const Section *section, const char *key)
-{
-    add_standby(setup, section->title, publishing_kind(setup, section));
-}
-
-static void packets_clause(Description *setup, const Section *section, const char *key)
-{
-    add_packets(setup, section->title);
-}
-
 const SectionWording workload_wording = { "workload", add_workload_subject,
-                                          (const Clause[]){ { "size", size_clause },
-                                                            { "source", source_clause },
-                                                            { "standby takeover-after", standby_clause },
-                                                            { "group", group_clause },
-                                                            { "interval rate burst burst-every", pace_clause },
-                                                            { "start duration", span_clause },
-                                                            { "packets needed packet-groups", packets_clause },
+                                          (const Clause[]){ { "size", add_size },
+                                                            { "source", add_sources },
+                                                            { "standby takeover-after", add_standby },
+                                                            { "group", add_group },
+                                                            { "interval rate burst burst-every", add_pace },
+                                                            { "start duration", add_span },
+                                                            { "packets needed packet-groups", add_packets },
                                                             { 0 } } };
 
 /* The set-up counts the members of a group where it describes the workload. */
@@ -451,7 +421,7 @@ static bool add_audience_subject(Description *setup, const Section *group)
 
 static void audience_clause(Description *setup, const Section *group, const char *key)
 {
-    add_group(setup, only_workload(setup)->title);
+    add_group(setup, only_workload(setup), "group");
 }
 
 const SectionWording audience_wording = { "group", add_audience_subject,

@@ -303,6 +303,14 @@ bool runs_have_remark(const Samples *samples, const char *topic)
 
 /* ---- writing ---- */
 
+void texts_add_once(GPtrArray *texts, char *text)
+{
+    if (!g_ptr_array_find_with_equal_func(texts, text, g_str_equal, NULL))
+        g_ptr_array_add(texts, text);
+    else
+        g_free(text);
+}
+
 char *phrase_unbroken(const char *text)
 {
     g_autofree char *clean = table_clean(text);

@@ -4,6 +4,7 @@
 #include <math.h>
 
 #include "report/stored/settings.h"
+#include "report/format/range.h"
 #include "report/setup/setup.h"
 #include "report/setup/setup_words.h"
 #include "report/format/value.h"
@@ -27,18 +28,6 @@ typedef struct {
     bool is_brief;    /* for the terminal; see brief.c */
     bool is_terse;    /* even briefer, for a caption */
 } Description;
-
-typedef struct {
-    double min, max;
-} Range;
-
-#define RANGE_EMPTY ((Range){ NAN, NAN })
-
-static inline void range_add(Range *range, double value)
-{
-    range->min = fmin(range->min, value);
-    range->max = fmax(range->max, value);
-}
 
 /* The values of a key in the rows that have its section. */
 typedef struct {
@@ -106,6 +95,9 @@ Range description_publications(const Description *setup);
 
 /* True if some run has a remark on this topic (world/features/note_topics.h). */
 bool runs_have_remark(const Samples *samples, const char *topic);
+
+/* Takes `text`, and adds it unless the array has an equal one. */
+void texts_add_once(GPtrArray *texts, char *text);
 
 /* Returns a printable copy in which no line breaks within "3 s" or "key = value".  Free it. */
 char *phrase_unbroken(const char *text);

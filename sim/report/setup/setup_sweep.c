@@ -57,9 +57,8 @@ static char *explain_value(const Section *section, const Param *param, const cha
 /* Adds the line "NAME: TEXT" unless `lines` has it.  Takes `text`, which may be NULL. */
 static void add_line(GPtrArray *lines, const char *name, char *text)
 {
-    g_autofree char *line = text ? g_strconcat(name, ": ", text, NULL) : NULL;
-    if (line && !g_ptr_array_find_with_equal_func(lines, line, g_str_equal, NULL))
-        g_ptr_array_add(lines, g_steal_pointer(&line));
+    if (text)
+        texts_add_once(lines, g_strconcat(name, ": ", text, NULL));
     g_free(text);
 }
 

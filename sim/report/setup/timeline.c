@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Reads the number and length of the runs of each row, and the times of their publications. */
 #include <math.h>
-#include <string.h>
 
 #include "report/stored/query.h"
 #include "report/stored/row_facts.h"
@@ -78,11 +77,9 @@ static double series_step(Reader *reader)
 static double earliest_start(const Ini *settings)
 {
     double start = NAN;
-    for (guint i = 0; i < settings->sections->len; i++) {
-        const Section *section = settings->sections->pdata[i];
-        if (strcmp(section->kind, "workload") == 0)
-            start = fmin(start, fmax(seconds_of(settings, section->title, "start"), 0));
-    }
+    g_autoptr(GPtrArray) sections = settings_sections(settings, "workload");
+    for (guint i = 0; i < sections->len; i++)
+        start = fmin(start, fmax(seconds_of(settings, ((const Section *)sections->pdata[i])->title, "start"), 0));
     return start;
 }
 
@@ -160,16 +157,15 @@ static Timeline *timelines_read(const Samples *samples)
                                                  "SELECT id, variant, point FROM run WHERE " QUERY_RUNS
                                                  " ORDER BY id IN (SELECT run FROM publication) DESC, id",
                                                  NULL);
-    while (runs && next_row(runs)) {
-        int variant = samples_find(samples->variants, query_text(runs, 1));
-        int point = samples_find(samples->points, query_text(runs, 2));
-        if (variant < 0 || point < 0)
+    while (sql_next(runs)) {
+        RowId row;
+        if (!samples_find_row(samples, query_text(runs, 1), query_text(runs, 2), &row))
             continue;
 
-        Timeline *timeline = &timelines[row_index(samples, (guint)variant, (guint)point)];
+        Timeline *timeline = &timelines[row_index(samples, row)];
         reader.run = sqlite3_column_int64(runs, 0);
         if (timeline->runs++ == 0)
-            read_first_run(&reader, (guint)variant, (guint)point, timeline);
+            read_first_run(&reader, row.variant, row.point, timeline);
         read_length(&reader, timeline);
     }
 
@@ -178,9 +174,9 @@ static Timeline *timelines_read(const Samples *samples)
     return timelines;
 }
 
-const Timeline *timelines_cached(const Samples *samples)
+const Timeline *row_timeline(const Samples *samples, RowId row)
 {
     if (!samples->timelines)
         ((Samples *)samples)->timelines = timelines_read(samples);
-    return samples->timelines;
+    return (const Timeline *)samples->timelines + row_index(samples, row);
 }

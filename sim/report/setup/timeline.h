@@ -3,12 +3,6 @@
 #pragma once
 #include "report/stored/samples.h"
 
-/* The index of a row among all rows, including those that the tables omit. */
-static inline guint row_index(const Samples *samples, guint variant, guint point)
-{
-    return point * samples->variants->len + variant;
-}
-
 /* The times of the runs of one row.  Times are in seconds, and come from one of its runs.  NaN: not recorded. */
 typedef struct {
     guint runs;
@@ -19,5 +13,5 @@ typedef struct {
     bool is_estimate; /* the last is only as precise as the series */
 } Timeline;
 
-/* Returns a timeline for each row_index(), and reads them only once.  The array belongs to the Samples. */
-const Timeline *timelines_cached(const Samples *samples);
+/* The result belongs to the Samples.  The first call reads all rows. */
+const Timeline *row_timeline(const Samples *samples, RowId row);

@@ -4,15 +4,6 @@
 
 enum { MAX_CONTRASTS = 3 };
 
-/* Takes `text`. */
-static void add_once(GPtrArray *texts, char *text)
-{
-    if (!g_ptr_array_find_with_equal_func(texts, text, g_str_equal, NULL))
-        g_ptr_array_add(texts, text);
-    else
-        g_free(text);
-}
-
 /* Links and nodes exist without their sections. */
 static char *absence_text(const Section *section)
 {
@@ -65,11 +56,11 @@ static char *unchanged_text(const Description *setup, const GArray *differing, g
         const Entry *entry = section && difference.key ? section_entry(section, difference.key) : NULL;
         if (!section && difference.section->name) {
             if (!g_str_equal(difference.section->kind, "group")) /* its workload says so */
-                add_once(texts, absence_text(difference.section));
+                texts_add_once(texts, absence_text(difference.section));
         } else if (entry && entry->value) {
-            add_once(texts, written_text(&own, settings, section, entry));
+            texts_add_once(texts, written_text(&own, settings, section, entry));
         } else if (!entry && difference.key) {
-            add_once(texts, unwritten_text(&own, settings, section, difference.key));
+            texts_add_once(texts, unwritten_text(&own, settings, section, difference.key));
         }
     }
     if (!texts->len)

@@ -79,8 +79,7 @@ static char *network_key_advice(const Description *setup, const Param *param)
 static bool inherits_key(const Description *setup, guint place, const Param *param)
 {
     for (guint i = place; i < setup->rows->len; i += setup->variants) {
-        const RowId *row = description_row(setup, i);
-        const Ini *settings = settings_of(setup->samples, row->variant, row->point);
+        const Ini *settings = description_settings(setup, i);
         const Entry *entry = settings_entry(settings, "network", param->name);
         if (entry && entry->layer != LAYER_VARIANT && entry->layer != LAYER_SUPPLIED &&
             !value_is_default(param, entry->value))

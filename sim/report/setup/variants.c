@@ -234,10 +234,8 @@ static bool needs_name(const Ini *settings, const Section *section)
     if (!g_str_equal(section->kind, "workload"))
         return section->name != NULL;
 
-    guint count = 0;
-    for (guint i = 0; i < settings->sections->len; i++)
-        count += ((const Section *)settings->sections->pdata[i])->type == section->type;
-    return count > 1;
+    g_autoptr(GPtrArray) sections = settings_sections(settings, "workload");
+    return sections->len > 1;
 }
 
 /* Two settings are the same item only if their whole values are equal. */

@@ -96,13 +96,13 @@ GPtrArray *account_senders(const Samples *samples, guint variant, guint point)
 const char *account_pooling(const Samples *samples)
 {
     bool pools = false;
-    for (guint i = 0; i < samples->variants->len * samples->points->len; i++) {
-        guint v = i / samples->points->len, p = i % samples->points->len;
-        double others = samples_value(samples, v, p, "rpc_planned") + samples_value(samples, v, p, "producer_planned");
-        if (others > 0 && samples_value(samples, v, p, "socket_planned") > 0)
+    FOR_ROWS (row, samples) {
+        double others = samples_value(samples, row.variant, row.point, "rpc_planned") +
+                        samples_value(samples, row.variant, row.point, "producer_planned");
+        if (others > 0 && samples_value(samples, row.variant, row.point, "socket_planned") > 0)
             return "Where a run has sockets and other senders, the completed share and its time cover only the others.";
 
-        g_autoptr(GPtrArray) senders = account_senders(samples, v, p);
+        g_autoptr(GPtrArray) senders = account_senders(samples, row.variant, row.point);
         pools |= senders->len > 1;
     }
     return pools ? "The completed share and its time cover all senders of a run together." : NULL;

@@ -7,14 +7,15 @@
 #include <string.h>
 
 #include "report/stored/estimator.h"
+#include "report/format/range.h"
 #include "report/stored/final_losses.h"
 #include "report/stored/headline.h"
 #include "report/interval/interruption_interval.h"
 #include "report/stored/percentiles.h"
-#include "report/stored/precision.h"
 #include "report/stored/row_facts.h"
 #include "report/stored/row_pair.h"
 #include "report/interval/validity.h"
+#include "report/stored/settings.h"
 #include "scenario/own/time_metrics.h"
 
 typedef struct {
@@ -239,28 +240,24 @@ double samples_value(const Samples *samples, guint variant, guint point, const c
 
 bool samples_extremes(const Samples *samples, guint metric, double *least, double *most)
 {
-    const double *known = g_hash_table_lookup(samples->extremes, samples_metric(samples, metric));
-    *least = known ? known[0] : NAN;
-    *most = known ? known[1] : NAN;
-    if (known)
-        return !isnan(*least);
-    for (guint i = 0; i < samples->variants->len * samples->points->len; i++) {
-        double mean = samples_mean(samples, i / samples->points->len, i % samples->points->len, metric).value;
-        *least = fmin(*least, mean);
-        *most = fmax(*most, mean);
+    Range *means = g_hash_table_lookup(samples->extremes, samples_metric(samples, metric));
+    if (!means) {
+        means = g_memdup2(&RANGE_EMPTY, sizeof *means);
+        FOR_ROWS (row, samples)
+            range_add(means, samples_mean(samples, row.variant, row.point, metric).value);
+        g_hash_table_insert(samples->extremes, g_strdup(samples_metric(samples, metric)), means);
     }
-    g_hash_table_insert(samples->extremes, g_strdup(samples_metric(samples, metric)),
-                        g_memdup2((double[]){ *least, *most }, 2 * sizeof(double)));
+
+    *least = means->min;
+    *most = means->max;
     return !isnan(*least);
 }
 
 double samples_spread(const Samples *samples, guint point, guint metric)
 {
-    double least = NAN, most = NAN;
-    for (guint v = 0; v < samples->variants->len; v++) {
-        double mean = samples_mean(samples, v, point, metric).value;
-        least = fmin(least, mean);
-        most = fmax(most, mean);
-    }
-    return isnan(least) ? 0 : most - least;
+    Range means = RANGE_EMPTY;
+    for (guint v = 0; v < samples->variants->len; v++)
+        range_add(&means, samples_mean(samples, v, point, metric).value);
+
+    return isnan(means.min) ? 0 : means.max - means.min;
 }

@@ -4,8 +4,6 @@
 #include "report/stored/samples.h"
 
 /* True if two rows of one case differ in the written times of a failure, so that "during the failure" means other
- * publications in each.  Drawn times do not count, because they differ between the runs of every row. */
-bool failure_periods_differ(const Samples *samples);
-
-/* The same, but only these keys count as times.  The list ends with NULL. */
-bool failure_periods_differ_by(const Samples *samples, const char *const *only_keys);
+ * publications in each.  Drawn times do not count, because they differ between the runs of every row.
+ * `only_keys` is NULL, or lists the keys that alone count as times, and ends with NULL. */
+bool failure_periods_differ(const Samples *samples, const char *const *only_keys);

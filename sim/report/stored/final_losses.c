@@ -47,9 +47,8 @@ void unended_add(Unended *unended, const char *metric, MetricLookup *value_of, c
 Unended unended_of_runs(const Samples *samples, RowId row, const char *metric, uint32_t first, uint32_t count)
 {
     Unended unended = { 0 };
-    int events = samples_find(samples->metrics, "events"); /* every run has this metric */
-    guint stored = 0;
-    const Sample *runs = events < 0 ? NULL : samples_of(samples, row.variant, row.point, (guint)events, &stored);
+    guint stored;
+    const Sample *runs = samples_of_named(samples, row, "events", &stored); /* every run has this metric */
 
     for (guint i = 0; i < stored; i++)
         if (runs[i].replication >= first && runs[i].replication - first < count)

@@ -2,13 +2,14 @@
 #include "report/stored/latencies.h"
 
 #include <math.h>
+#include <string.h>
 
 #include "core/compare.h"
 #include "core/declared.h"
 #include "core/histogram_bucket.h"
 #include "report/stored/headline.h"
+#include "report/stored/query.h"
 #include "report/stored/work.h"
-#include "scenario/own/time_metrics.h"
 
 /* Returns a percentile whose cases the ratio counts; NULL if there is none. */
 static const char *percentile_of(const char *ratio)
@@ -36,9 +37,8 @@ bool latencies_match_ratio(const Samples *samples, const char *ratio)
     if (!latencies_are_stored(samples, ratio))
         return false;
 
-    for (guint i = 0; i < row_count(samples); i++)
-        if (times_of_ratio(samples, ratio, (RowId){ i / samples->points->len, i % samples->points->len })
-                ->has_other_cases)
+    FOR_ROWS (row, samples)
+        if (times_of_ratio(samples, ratio, row)->has_other_cases)
             return false;
     return true;
 }
@@ -128,7 +128,7 @@ Paired latencies_difference(const Samples *samples, const char *ratio, RowPair r
     return row_pair_subtract(samples, rows, ratio, runs, partners, false);
 }
 
-static Paired race(const Samples *samples, const char *percentile, RowPair rows, double share)
+Paired percentile_race(const Samples *samples, const char *percentile, RowPair rows, double share)
 {
     const RowTimes *own = times_of_row(samples, rows.other, percentile);
     const RowTimes *base = times_of_row(samples, rows.base, percentile);
@@ -141,10 +141,40 @@ static Paired race(const Samples *samples, const char *percentile, RowPair rows,
 
 Paired latencies_race(const Samples *samples, const char *ratio, RowPair rows, double share)
 {
-    return race(samples, percentile_of(ratio), rows, share);
+    return percentile_race(samples, percentile_of(ratio), rows, share);
 }
 
-Paired percentile_race(const Samples *samples, const char *metric, RowPair rows)
+/* ---- catch-ups ---- */
+
+static bool has_earlier_runs(const Samples *samples)
 {
-    return race(samples, metric, rows, percentile_level(measure_find(metric)));
+    static const char sql[] = "SELECT DISTINCT ifnull(version, (SELECT value FROM meta WHERE key = 'version')) "
+                              "FROM run LEFT JOIN origin ON origin.run = run.id WHERE " QUERY_RUNS;
+    g_autoptr(sqlite3_stmt) row = query_of_runs(samples, sql, NULL);
+    while (sql_next(row))
+        if (strverscmp(query_text(row, 0), "1.1.0") < 0)
+            return true;
+    return false;
+}
+
+/* The metric caught_up also counts members that were down at the publication, which the delivery ratio does not. */
+static bool ratio_counts_catch_ups(const Samples *samples)
+{
+    FOR_ROWS (row, samples) {
+        guint count;
+        const Sample *runs = samples_of_named(samples, row, "delivery_ratio", &count);
+        for (guint r = 0; r < count; r++) {
+            double uninterrupted = samples_named_at(samples, row, "deliveries", runs[r].replication) -
+                                   samples_named_at(samples, row, "caught_up", runs[r].replication);
+            if (runs[r].numerator > uninterrupted)
+                return true;
+        }
+    }
+
+    return false;
+}
+
+bool catch_ups_are_omitted(const Samples *samples)
+{
+    return ratio_counts_catch_ups(samples) && has_earlier_runs(samples);
 }

@@ -33,5 +33,9 @@ Paired latencies_race(const Samples *samples, const char *ratio, RowPair rows, d
 /* The quantile of the deliveries of all runs together; SIM_NEVER if there are none. */
 SimTime latencies_quantile(const Samples *samples, const char *ratio, RowId row, double share);
 
-/* Like latencies_race(), at the level and for the cases of a percentile whose times are stored. */
-Paired percentile_race(const Samples *samples, const char *metric, RowPair rows);
+/* Like latencies_race(), for the cases of a percentile whose times are stored. */
+Paired percentile_race(const Samples *samples, const char *percentile, RowPair rows, double share);
+
+/* A catch-up is a delivery to a member that was down or unsubscribed for some time since the publication.  True if the
+ * delivery ratio counts catch-ups, and the runs are from before 1.1.0, which left these out of the latency. */
+bool catch_ups_are_omitted(const Samples *samples);

@@ -25,10 +25,7 @@ double metric_in_result(const void *runs, const char *metric)
 double metric_in_stored_run(const void *runs, const char *metric)
 {
     const RunOfRow *run = runs;
-    int index = samples_find(run->samples->metrics, metric);
-    if (index < 0)
-        return NAN;
-    return samples_at(run->samples, run->row.variant, run->row.point, (guint)index, run->replication);
+    return samples_named_at(run->samples, run->row, metric, run->replication);
 }
 
 bool time_is_growing(const char *metric, MetricLookup *value_of, const void *runs)
@@ -82,12 +79,8 @@ typedef struct {
 static double mean_in_row(const void *runs, const char *metric)
 {
     const RunsOfRow *of = runs;
-    int index = samples_find(of->samples->metrics, metric);
-    if (index < 0)
-        return NAN;
-
     guint count;
-    const Sample *list = samples_of(of->samples, of->row.variant, of->row.point, (guint)index, &count);
+    const Sample *list = samples_of_named(of->samples, of->row, metric, &count);
     double sum = 0;
     for (guint i = 0; i < count; i++)
         sum += list[i].value;
@@ -103,18 +96,14 @@ static bool ratio_has_misses(const char *metric, const RunsOfRow *runs)
 /* True if most runs have a saturated link or processor that falls behind, and none whose queue is full. */
 static bool queues_keep_growing(const Samples *samples, RowId row)
 {
-    int overloaded = samples_find(samples->metrics, "overloaded_nodes");
-    if (overloaded < 0 || !measure_is_built_in("overloaded_nodes"))
-        return false;
-
     guint count;
-    const Sample *runs = samples_of(samples, row.variant, row.point, (guint)overloaded, &count);
+    const Sample *runs = samples_of_named(samples, row, "overloaded_nodes", &count);
+
     guint growing = 0;
-    for (guint i = 0; i < count; i++) {
-        RunOfRow run = { samples, row, runs[i].replication };
-        growing += runs[i].value > 0 && !(metric_in_stored_run(&run, "overflowing_nodes") > 0);
-    }
-    return 2 * growing > count;
+    for (guint i = 0; i < count; i++)
+        growing += runs[i].value > 0 && !(samples_named_at(samples, row, "overflowing_nodes", runs[i].replication) > 0);
+
+    return 2 * growing > count && measure_is_built_in("overloaded_nodes");
 }
 
 /* True if the recorded series of a latency is as low in the second half of the stream as in the first.  A few slow
@@ -123,17 +112,13 @@ static bool series_is_steady(const Samples *samples, RowId row, const char *metr
 {
     static const char sql[] = "SELECT avg(value) FILTER (WHERE time_s > ?7) / avg(value) FILTER (WHERE time_s <= ?7) "
                               "FROM run CROSS JOIN series ON series.run = run.id "
-                              "WHERE name = ?4 AND variant = ?5 AND point = ?6 AND " QUERY_RUNS;
+                              "WHERE name = ?4 AND " QUERY_ROW;
     const double noise = 0.01;
     bool is_percentile = metric_text(measure_find(metric), METRIC_PERCENTILE) != NULL;
     g_autofree char *maximum = g_strconcat("latency_max_ms", strchr(metric, '['), NULL);
-    g_autoptr(sqlite3_stmt) growth = query_of_runs(samples, sql, is_percentile ? metric : maximum);
-    if (!growth)
-        return false;
+    g_autoptr(sqlite3_stmt) growth = query_of_row(samples, row, sql, is_percentile ? metric : maximum);
 
     DueTimes stream = row_facts(samples, row.variant, row.point)->stream;
-    sqlite3_bind_text(growth, 5, samples_variant(samples, row.variant), -1, SQLITE_STATIC);
-    sqlite3_bind_text(growth, 6, samples_point(samples, row.point), -1, SQLITE_STATIC);
     sqlite3_bind_double(growth, 7, (stream.first + stream.last) / 2);
     return sql_next(growth) && fabs(query_number(growth, 0) - 1) < noise;
 }

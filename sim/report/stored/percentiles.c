@@ -8,13 +8,6 @@
 #include "report/stored/times.h"
 #include "scenario/own/time_metrics.h"
 
-static const Sample *values_of(const Samples *samples, RowId row, const char *metric, guint *count)
-{
-    int index = metric_text(measure_find(metric), METRIC_HISTOGRAM) ? samples_find(samples->metrics, metric) : -1;
-    *count = 0;
-    return index < 0 ? NULL : samples_of(samples, row.variant, row.point, (guint)index, count);
-}
-
 static bool are_equal(const Sample *runs, guint count)
 {
     for (guint i = 1; i < count; i++)
@@ -30,8 +23,10 @@ static bool runs_agree(const GArray *runs)
 
 bool percentile_is_pooled(const Samples *samples, RowId row, const char *metric)
 {
-    guint count;
-    (void)values_of(samples, row, metric, &count);
+    guint count = 0;
+    if (metric_text(measure_find(metric), METRIC_HISTOGRAM))
+        (void)samples_of_named(samples, row, metric, &count);
+
     return count > 0 && times_are_stored(samples, metric) &&
            pooled_times_count(times_of_row(samples, row, metric)->pool) > 0;
 }
@@ -39,8 +34,9 @@ bool percentile_is_pooled(const Samples *samples, RowId row, const char *metric)
 bool percentile_is_mean(const Samples *samples, RowId row, const char *metric)
 {
     guint count;
-    const Sample *runs = values_of(samples, row, metric, &count);
-    return !are_equal(runs, count) && !percentile_is_pooled(samples, row, metric);
+    const Sample *runs = samples_of_named(samples, row, metric, &count);
+    return metric_text(measure_find(metric), METRIC_HISTOGRAM) && !are_equal(runs, count) &&
+           !percentile_is_pooled(samples, row, metric);
 }
 
 Estimate percentile_of_runs(const Samples *samples, RowId row, const char *metric, const GArray *runs, Estimate mean,

@@ -81,3 +81,11 @@ sqlite3_stmt *query_of_runs(const Samples *samples, const char *sql, const char 
     if (text) sqlite3_bind_text(query, 4, text, -1, SQLITE_STATIC);
     return query;
 }
+
+sqlite3_stmt *query_of_row(const Samples *samples, RowId row, const char *sql, const char *text)
+{
+    sqlite3_stmt *query = query_of_runs(samples, sql, text);
+    sqlite3_bind_text(query, 5, samples_variant(samples, row.variant), -1, SQLITE_STATIC);
+    sqlite3_bind_text(query, 6, samples_point(samples, row.point), -1, SQLITE_STATIC);
+    return query;
+}

@@ -37,3 +37,7 @@ SimTime query_time(sqlite3_stmt *row, int column);
 /* Starts a query that has QUERY_RUNS, and may have `text` as ?4.  Returns NULL if the results lack one of its tables;
  * this is no error. */
 sqlite3_stmt *query_of_runs(const Samples *samples, const char *sql, const char *text);
+
+/* The same for a query that has QUERY_ROW instead. */
+#define QUERY_ROW "variant = ?5 AND point = ?6 AND " QUERY_RUNS
+sqlite3_stmt *query_of_row(const Samples *samples, RowId row, const char *sql, const char *text);

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "report/stored/repeat.h"
+#include "core/fault.h"
 
 #include <inttypes.h>
 
@@ -51,11 +52,7 @@ Plan *repeat_plan(Samples *samples)
 
 Plan *repeat_plan_if_expecting(Samples *samples)
 {
-    const GPtrArray *sections = settings_file(samples)->sections;
-    for (guint i = 0; i < sections->len; i++)
-        if (g_str_equal(((const Section *)sections->pdata[i])->kind, "expect"))
-            return repeat_plan(samples);
-    return NULL;
+    return ini_has_kind(settings_file(samples), "expect") ? repeat_plan(samples) : NULL;
 }
 
 /* True if the stored runs are those with which `precision` ends. */
@@ -127,10 +124,45 @@ char *repeat_caveat(const Samples *samples)
     if (version && g_strcmp0(version, BANYAN_VERSION) != 0)
         return g_strdup_printf("Use version %s for this command; other versions can give other numbers.", version);
 
-    for (guint row = 0; row < samples->variants->len * samples->points->len; row++) {
-        const Ini *settings = settings_of(samples, row / samples->points->len, row % samples->points->len);
-        if (g_strcmp0(settings_value(settings, "scenario", "run-on"), "sockets") == 0)
-            return g_strdup("Runs on sockets are measurements, so their numbers differ each time.");
+    if (samples_have_sockets(samples))
+        return g_strdup("Runs on sockets are measurements, so their numbers differ each time.");
+    return NULL;
+}
+
+Plan *stored_plan(Samples *samples, GError **error)
+{
+    const char *file = sqlite3_db_filename(samples->db, "main");
+    g_autofree char *text = database_meta(samples->db, "scenario"), *path = database_meta(samples->db, "path");
+    g_autofree char *set = database_meta(samples->db, "overrides"), *inputs = database_meta(samples->db, "inputs");
+    if (!text || !path || !set || !inputs) {
+        error_set(error, SIM_ERROR_RESULT, "%s: the scenario is not stored; name the scenario file", file);
+        return NULL;
     }
+    if (!plugins_are_named(samples->db, file, error))
+        return NULL;
+
+    g_auto(GStrv) overrides = g_strsplit(set, "\n", -1);
+    g_autoptr(GError) fault = NULL;
+    Faults *faults = faults_of_stored(path);
+    joined_name_lines(samples->db, faults);
+    g_autoptr(Plan) plan =
+        plan_parse_replay(faults, text, path, (const char *const *)overrides, database_values(samples->db), &fault);
+    if (!plan) {
+        error_set(error, SIM_ERROR_RESULT,
+                  "%s: the stored scenario cannot be run here; put its input files "
+                  "back, and name its plug-ins with --plugin:\n%s",
+                  file, fault->message);
+        return NULL;
+    }
+
+    joined_read_origins(samples->db, plan->layers);
+    g_autofree char *changed = meta_changed_files(samples->db, plan);
+    if (!*changed || meta_matches(samples->db, plan))
+        return g_steal_pointer(&plan);
+
+    error_set(error, SIM_ERROR_RESULT,
+              "%s: the input files or plug-ins are not those of these results:\n%s"
+              "use the same files, or run the scenario again",
+              file, changed);
     return NULL;
 }

@@ -4,10 +4,6 @@
 #include "report/stored/samples.h"
 
 typedef struct {
-    guint variant, point;
-} RowId;
-
-typedef struct {
     RowId other, base;
 } RowPair;
 

@@ -5,6 +5,7 @@
 
 #include "core/fault.h"
 #include "core/hash.h"
+#include "core/strv.h"
 #include "core/table/json.h"
 #include "core/units.h"
 #include "experiment/database/old_defaults.h"
@@ -51,10 +52,10 @@ static char **all_overrides(sqlite3 *db, char *const *added)
 {
     g_auto(GStrv) lines = meta_overrides(db);
     g_autoptr(GStrvBuilder) all = g_strv_builder_new();
-    for (char **line = lines; *line; line++)
-        g_strv_builder_add(all, *line);
-    for (char *const *line = added; line && *line; line++)
-        g_strv_builder_add(all, *line);
+    strv_builder_add_all(all, lines);
+    if (added)
+        strv_builder_add_all(all, added);
+
     return g_strv_builder_end(all);
 }
 
@@ -174,6 +175,22 @@ const char *settings_of_experiment(const Samples *samples, const char *key)
     return settings_value(settings, "scenario", key);
 }
 
+bool samples_have_precision(const Samples *samples)
+{
+    const char *precision = settings_of_experiment(samples, "precision");
+    return precision && g_ascii_strcasecmp(precision, "off") != 0;
+}
+
+bool samples_have_sockets(const Samples *samples)
+{
+    FOR_ROWS (row, samples)
+        if (g_strcmp0(settings_value(settings_of(samples, row.variant, row.point), "scenario", "run-on"), "sockets") ==
+            0)
+            return true;
+
+    return false;
+}
+
 const Layers *settings_layers(const Samples *samples)
 {
     return samples->settings->layers;
@@ -291,6 +308,16 @@ const Entry *settings_entry(const Ini *settings, const char *title, const char *
 const char *settings_value(const Ini *settings, const char *title, const char *key)
 {
     return written_value(settings_section(settings, title), key);
+}
+
+GPtrArray *settings_sections(const Ini *settings, const char *kind)
+{
+    GPtrArray *found = g_ptr_array_new();
+    for (guint i = 0; i < settings->sections->len; i++)
+        if (g_str_equal(((const Section *)settings->sections->pdata[i])->kind, kind))
+            g_ptr_array_add(found, settings->sections->pdata[i]);
+
+    return found;
 }
 
 char **settings_titles(const Ini *settings)

@@ -31,11 +31,17 @@ const struct Layers *settings_layers(const Samples *samples);
 /* A key of [scenario] that applies to the whole experiment, such as `answer`; NULL if it is not set. */
 const char *settings_of_experiment(const Samples *samples, const char *key);
 
+bool samples_have_precision(const Samples *samples); /* then each row gets as many runs as it needs */
+bool samples_have_sockets(const Samples *samples);   /* some row has `run-on = sockets` */
+
 /* In the following, `title` is the heading of a section, such as "failure storm".  Each returns NULL if there is no
  * such section, key or shared value. */
 const struct IniSection *settings_section(const Ini *settings, const char *title);
 const struct IniEntry *settings_entry(const Ini *settings, const char *title, const char *key);
 const char *settings_value(const Ini *settings, const char *title, const char *key);
+
+/* The sections (const Section *) of one kind, such as "failure".  Free the array. */
+GPtrArray *settings_sections(const Ini *settings, const char *kind);
 
 /* The titles of all sections.  Free them with g_strfreev(). */
 char **settings_titles(const Ini *settings);

@@ -9,11 +9,11 @@
 #include "registry/plugins.h"
 #include "report/format/layout.h"
 #include "report/format/table.h"
+#include "report/stored/written.h"
 
 const char *domains_drawn_noun(const Ini *settings, const char *title, const char *key)
 {
-    const char *name = settings_value(settings, title, key) ? settings_value(settings, title, "kind") : NULL;
-    const Variant *kind = name ? category_find(category_of("failure"), name, NULL) : NULL;
+    const Variant *kind = settings_value(settings, title, key) ? written_kind(settings_section(settings, title)) : NULL;
     if (!kind || registry_is_added(kind) || !params_find(kind->params, DOMAINS_KEY))
         return NULL;
 
@@ -54,13 +54,12 @@ static Nouns nouns_of(const Samples *samples, const SweepKey *key)
         return nouns;
 
     nouns.of_value = g_new0(const char *, key->count);
-    for (guint row = 0; row < samples->variants->len * samples->points->len; row++) {
-        guint point = row % samples->points->len;
-        const char *noun = domains_drawn_noun(settings_of(samples, row / samples->points->len, point), title, dot + 1);
+    FOR_ROWS (row, samples) {
+        const char *noun = domains_drawn_noun(settings_of(samples, row.variant, row.point), title, dot + 1);
         if (!noun)
             continue;
 
-        const char **of_value = &nouns.of_value[key->places[point]];
+        const char **of_value = &nouns.of_value[key->places[row.point]];
         nouns.differs |= nouns.noun && nouns.noun != noun;
         nouns.value_decides &= !*of_value || *of_value == noun;
         nouns.noun = *of_value = noun;

@@ -165,7 +165,7 @@ static const RowScope *scope_of(const Samples *samples, guint variant, guint poi
     g_assert(variant < samples->variants->len && point < samples->points->len);
     if (!samples->scopes)
         ((Samples *)samples)->scopes = scopes_read(samples);
-    return &samples->scopes[(gsize)variant * samples->points->len + point];
+    return &samples->scopes[row_index(samples, (RowId){ variant, point })];
 }
 
 bool sweep_concerns_row(const Samples *samples, guint variant, guint point, guint key)

@@ -45,11 +45,6 @@ SimTime row_deadline(const Samples *samples, RowId row)
 
 /* ---- reading ---- */
 
-static guint index_of_row(const Samples *samples, RowId row)
-{
-    return row.variant * samples->points->len + row.point;
-}
-
 /* Maps the name of a histogram to an array with an entry for each row, which maps a replication to its RunTimes. */
 typedef GHashTable Histograms;
 
@@ -120,22 +115,16 @@ static Histograms *histograms_of(const Samples *samples)
     g_autoptr(sqlite3_stmt) run =
         query_of_runs(samples, "SELECT id, variant, point, replication FROM run WHERE " QUERY_RUNS, NULL);
     while (sql_next(run)) {
-        int variant = samples_find(samples->variants, query_text(run, 1));
-        int point = samples_find(samples->points, query_text(run, 2));
-        const GArray *bins = variant < 0 || point < 0 ? NULL : unpacker_bins(unpacker, sqlite3_column_int64(run, 0));
+        RowId row;
+        bool is_known = samples_find_row(samples, query_text(run, 1), query_text(run, 2), &row);
+        const GArray *bins = is_known ? unpacker_bins(unpacker, sqlite3_column_int64(run, 0)) : NULL;
         if (bins)
-            add_run(histograms, samples, index_of_row(samples, (RowId){ (guint)variant, (guint)point }),
-                    (uint32_t)sqlite3_column_int64(run, 3), bins);
+            add_run(histograms, samples, row_index(samples, row), (uint32_t)sqlite3_column_int64(run, 3), bins);
     }
 
     for (guint m = 0; m < samples->metrics->len; m++)
         add_own_percentiles(histograms, samples, m);
     return ((Samples *)samples)->histograms = histograms;
-}
-
-void times_unload(Samples *samples)
-{
-    g_clear_pointer(&samples->histograms, g_hash_table_unref);
 }
 
 /* ---- rows ---- */
@@ -167,7 +156,7 @@ static RowTimes *row_times_new(const Samples *samples, RowId row, const char *me
     bool is_complete = counted >= 0 || samples_find(samples->metrics, metric) < 0;
     for (guint i = 0; i < times->cases->len; i++) {
         const Sample *cases = &g_array_index(times->cases, Sample, i);
-        guint index = index_of_row(samples, row);
+        guint index = row_index(samples, row);
         RunTimes *own = histograms_find(histograms_of(samples), histogram, index, cases->replication);
         RunTimes *all = histograms_find(histograms_of(samples), of_all, index, cases->replication);
 
@@ -198,7 +187,7 @@ const RowTimes *times_of_row(const Samples *samples, RowId row, const char *metr
         g_dataset_set_data_full(samples, histogram, rows, (GDestroyNotify)g_ptr_array_unref);
     }
 
-    guint index = index_of_row(samples, row);
+    guint index = row_index(samples, row);
     if (!rows->pdata[index])
         rows->pdata[index] = row_times_new(samples, row, metric, histogram);
     return rows->pdata[index];
@@ -215,8 +204,8 @@ bool times_are_stored(const Samples *samples, const char *metric)
     if (g_dataset_get_data(samples, key))
         return true;
 
-    for (guint i = 0; i < row_count(samples); i++)
-        if (!times_of_row(samples, (RowId){ i / samples->points->len, i % samples->points->len }, metric)->pool)
+    FOR_ROWS (row, samples)
+        if (!times_of_row(samples, row, metric)->pool)
             return false;
 
     g_dataset_set_data(samples, key, GINT_TO_POINTER(true));
@@ -291,8 +280,7 @@ void times_add_metric(Samples *samples, const char *name)
     time_metric_bind(name, is_of_work);
 
     double level = percentile_level(measure_find(name));
-    for (guint i = 0; i < row_count(samples); i++) {
-        RowId row = { i / samples->points->len, i % samples->points->len };
+    FOR_ROWS (row, samples) {
         const RowTimes *times = times_of_row(samples, row, percentile);
         g_autoptr(GArray) runs =
             isnan(level) ? times_within(times, time_metric_limit(name)) : percentiles_of_runs(times, level);

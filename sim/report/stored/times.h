@@ -35,8 +35,6 @@ void times_add_metric(Samples *samples, const char *name);
 /* The same for all that the scenario names. */
 void times_add_named_metrics(Samples *samples);
 
-void times_unload(Samples *samples);
-
 /* SIM_NEVER if the row has no deadline. */
 SimTime row_deadline(const Samples *samples, RowId row);
 

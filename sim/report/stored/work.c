@@ -14,9 +14,8 @@
 /* Returns the runs of a row that have a built-in metric, and sets *count. */
 static const Sample *runs_with(const Samples *samples, guint variant, guint point, const char *metric, guint *count)
 {
-    int index = measure_is_built_in(metric) ? samples_find(samples->metrics, metric) : -1;
     *count = 0;
-    return index < 0 ? NULL : samples_of(samples, variant, point, (guint)index, count);
+    return measure_is_built_in(metric) ? samples_of_named(samples, (RowId){ variant, point }, metric, count) : NULL;
 }
 
 static bool row_has(const Samples *samples, guint variant, guint point, const char *metric)
@@ -28,10 +27,9 @@ static bool row_has(const Samples *samples, guint variant, guint point, const ch
 
 static bool some_row_has_only(const Samples *samples, const char *ratio, const char *other)
 {
-    for (guint v = 0; v < samples->variants->len; v++)
-        for (guint p = 0; p < samples->points->len; p++)
-            if (row_has(samples, v, p, ratio) && !row_has(samples, v, p, other))
-                return true;
+    FOR_ROWS (row, samples)
+        if (row_has(samples, row.variant, row.point, ratio) && !row_has(samples, row.variant, row.point, other))
+            return true;
     return false;
 }
 
@@ -138,13 +136,13 @@ bool work_plans_differ(const Samples *samples, const char *ratio)
         return false;
 
     g_autoptr(GHashTable) plan_of_load = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free);
-    for (guint i = 0; i < samples->variants->len * samples->points->len; i++) {
-        Counts counts = counts_of(samples, i / samples->points->len, i % samples->points->len, ratio);
+    FOR_ROWS (row, samples) {
+        Counts counts = counts_of(samples, row.variant, row.point, ratio);
         if (!(counts.planned > 0))
             continue;
 
         g_autofree char *planned = measure_count(counts.planned);
-        g_autofree char *load = offered_load(samples, i % samples->points->len);
+        g_autofree char *load = offered_load(samples, row.point);
         const char *first = g_hash_table_lookup(plan_of_load, load);
         if (!first)
             g_hash_table_insert(plan_of_load, g_steal_pointer(&load), g_steal_pointer(&planned));

@@ -10,7 +10,7 @@
 #include "report/stored/settings.h"
 #include "report/summary/goals.h"
 #include "report/setup/setup.h"
-#include "report/summary/sweep_column.h"
+#include "report/stored/sweep_mean.h"
 #include "report/traffic.h"
 #include "scenario/ini.h"
 
@@ -88,27 +88,20 @@ static void add_row(Table *table, const Summary *summary, const GPtrArray *colum
     }
 }
 
-/* Begins a table with the columns that label a row: the swept keys, and the variant if there are several. */
-static Table *table_with_row_labels(const Samples *samples)
+Table *summary_make_table(const Summary *summary, const GPtrArray *columns)
 {
+    const Samples *samples = summary->samples;
     bool has_variants = samples->variants->len > 1;
     Table *table = table_new("");
-    table_set_labels(table, samples->keys->len + has_variants);
 
+    /* These columns label a row. */
+    table_set_labels(table, samples->keys->len + has_variants + (summary->section_heading != NULL));
     for (guint k = 0; k < samples->keys->len; k++)
         sweep_column_add(table, sweep_key(samples, k));
     if (has_variants)
         table_column(table, 'l', "variant", "");
-    return table;
-}
-
-Table *summary_make_table(const Summary *summary, const GPtrArray *columns)
-{
-    Table *table = table_with_row_labels(summary->samples);
-    if (summary->section_heading) {
+    if (summary->section_heading)
         table_column(table, 'l', summary->section_heading, "");
-        table_set_labels(table, summary->samples->keys->len + (summary->samples->variants->len > 1) + 1);
-    }
     for (guint c = 0; c < columns->len; c++)
         add_headings(table, columns->pdata[c]);
 
@@ -117,7 +110,7 @@ Table *summary_make_table(const Summary *summary, const GPtrArray *columns)
     return table;
 }
 
-void summary_add_table(Document *document, const Summary *summary, const SummaryTable *table, bool has_title)
+static void add_table(Document *document, const Summary *summary, const SummaryTable *table, bool has_title)
 {
     Summary view = summary_with_rows_of(summary, table);
     Table *cells = summary_make_table(&view, table->columns);
@@ -131,8 +124,30 @@ void summary_add_table(Document *document, const Summary *summary, const Summary
 void summary_add_tables(Document *document, const Summary *summary, bool have_titles)
 {
     for (guint i = 0; i < summary->tables->len; i++)
-        summary_add_table(document, summary, summary->tables->pdata[i], have_titles);
+        add_table(document, summary, summary->tables->pdata[i], have_titles);
     document_add_notes(document, summary->footnotes);
+}
+
+static const SummaryTable *first_table(const Summary *summary)
+{
+    g_assert(summary->tables->len > 0);
+    for (guint i = 0; i < summary->tables->len; i++)
+        if (((const SummaryTable *)summary->tables->pdata[i])->is_headline)
+            return summary->tables->pdata[i];
+    return summary->tables->pdata[0];
+}
+
+Document *summary_main_table(const Summary *summary)
+{
+    g_autofree char *setup = setup_caption(summary->samples, NULL, NULL);
+    g_autofree char *runs = setup_runs(summary->samples);
+    g_autofree char *caption = g_strdup_printf("%s. %s", runs, setup);
+
+    Document *document = document_new();
+    add_table(document, summary, first_table(summary), true);
+    document_table_caption(document, caption);
+    document_table_label(document, "");
+    return document;
 }
 
 /* ---- next commands ---- */

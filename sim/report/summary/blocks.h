@@ -14,9 +14,11 @@ void setup_add_fields(Document *document, const Samples *samples, SetupFields *f
 /* Makes a table with the labels of the summary's rows, and these columns (SummaryColumn *). */
 Table *summary_make_table(const Summary *summary, const GPtrArray *columns);
 
-/* Add one table of the summary with its notes, or all of them. */
-void summary_add_table(Document *document, const Summary *summary, const SummaryTable *table, bool has_title);
+/* Adds all tables of the summary with their notes. */
 void summary_add_tables(Document *document, const Summary *summary, bool have_titles);
+
+/* Returns the main table alone, with the set-up in its caption, for the user's own paper. */
+Document *summary_main_table(const Summary *summary);
 
 /* Describes all of the summary but its notices.  `verdicts` may be NULL.  `files` names the scenario for a shell,
  * if that is enough to find `directory`; otherwise it is NULL. */

@@ -3,6 +3,7 @@
 
 #include "core/metric_text.h"
 #include "core/units.h"
+#include "report/answer/answer.h"
 #include "report/format/layout.h"
 #include "report/stored/look_up.h"
 #include "report/stored/settings.h"
@@ -20,12 +21,7 @@ TableBuilder builder_begin(Summary *summary)
 
 bool builder_is_asked(const TableBuilder *builder, const char *metric)
 {
-    const char *answer = settings_of_experiment(builder->samples, "answer");
-    g_auto(GStrv) names = parse_list(answer ? answer : "");
-    g_autoptr(GArray) asked = g_array_new(FALSE, FALSE, sizeof(guint));
-    for (char **name = names; *name; name++)
-        (void)look_up_stored(builder->samples, *name, asked);
-
+    g_autoptr(GArray) asked = choice_answer(builder->samples);
     for (guint i = 0; i < asked->len; i++)
         if (g_str_equal(samples_metric(builder->samples, g_array_index(asked, guint, i)), metric))
             return true;

@@ -31,16 +31,14 @@ typedef struct {
 
 static void extent_include(Extent *extent, const Samples *samples, const char *metric)
 {
-    for (guint v = 0; v < samples->variants->len; v++) {
-        for (guint p = 0; p < samples->points->len; p++) {
-            double size = fabs(cell_judge(samples, v, p, metric).estimate.value);
-            if (size == 0 || !isfinite(size))
-                continue;
+    FOR_ROWS (row, samples) {
+        double size = fabs(cell_judge(samples, row.variant, row.point, metric).estimate.value);
+        if (size == 0 || !isfinite(size))
+            continue;
 
-            extent->least = fmin(extent->least, size);
-            extent->most = fmax(extent->most, size);
-            extent->has_fraction |= size != round(size);
-        }
+        extent->least = fmin(extent->least, size);
+        extent->most = fmax(extent->most, size);
+        extent->has_fraction |= size != round(size);
     }
 }
 

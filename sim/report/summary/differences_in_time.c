@@ -34,7 +34,7 @@ InTimeUse differences_need_in_time(const Samples *samples, const ComparedQuantit
         return use;
 
     bool is_main = !is_named && g_str_equal(quantity->metric, headline_latency(samples));
-    for (guint i = 0; i < samples->variants->len * samples->points->len; i++) {
+    for (guint i = 0; i < row_count(samples); i++) {
         const Finding *finding = &quantity->findings[i];
         if (row_pair_is_one_row(finding->rows) || !(is_main || finding->decision.obstacle == OBSTACLE_MISSES))
             continue;
@@ -57,7 +57,7 @@ char *differences_in_time_heading(const InTime *in_time)
 
 static const InTimeRow *judged_row(const InTime *in_time, RowId row)
 {
-    return &in_time->rows[row.variant * in_time->samples->points->len + row.point];
+    return &in_time->rows[row_index(in_time->samples, row)];
 }
 
 /* ---- cells ---- */

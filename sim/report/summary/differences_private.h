@@ -34,8 +34,7 @@ static inline RowPair differences_pair(const DifferenceTable *content, guint ind
 static inline const Finding *differences_finding(const DifferenceTable *content, const ComparedQuantity *quantity,
                                                  guint pair)
 {
-    RowId row = differences_pair(content, pair).other;
-    return &quantity->findings[row.variant * content->samples->points->len + row.point];
+    return &quantity->findings[row_index(content->samples, differences_pair(content, pair).other)];
 }
 
 /* ---- differences_table.c ---- */
@@ -44,7 +43,6 @@ static inline const Finding *differences_finding(const DifferenceTable *content,
 Table *differences_make_table(const DifferenceTable *content);
 
 /* The name of a row's variant, or its value of the compared key.  Free it. */
-char *differences_name(const DifferenceTable *content, RowId row);
 char *differences_colored_name(const DifferenceTable *content, RowId row);
 
 /* The difference with its interval; empty if the decision has an obstacle. */

@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The columns and cells of a table of `compare`. */
 #include "report/format/layout.h"
+#include "report/stored/sweep_mean.h"
 #include "report/stored/sweep_scope.h"
 #include "report/stored/work.h"
 #include "report/summary/cell_text.h"
 #include "report/summary/differences_private.h"
-#include "report/summary/sweep_column.h"
 
 enum {
     MAX_NAME_WIDTH = 16,    /* of a word in the heading of a variant */
@@ -43,7 +43,8 @@ bool quantity_has_direction(const ComparedQuantity *quantity)
 
 /* ---- names ---- */
 
-char *differences_name(const DifferenceTable *content, RowId row)
+/* The name of a row's variant, or its value of the compared key.  Free it. */
+static char *differences_name(const DifferenceTable *content, RowId row)
 {
     const Samples *samples = content->samples;
     guint key = content->baseline.key;

@@ -7,6 +7,7 @@
 #include "core/declared.h"
 #include "report/answer/series.h"
 #include "report/format/layout.h"
+#include "report/format/range.h"
 #include "report/interval/delivery_interval.h"
 #include "report/judge/flaw.h"
 #include "report/judge/goal_rows.h"
@@ -145,16 +146,13 @@ static bool is_met(const Stretch *stretch)
 
 static void append_coverage(const Sentence *sentence, const Stretch *stretch)
 {
-    double least = NAN;
-    double most = NAN;
-    for (guint i = stretch->first; i < stretch->end; i++) {
-        least = fmin(least, verdict_at(stretch, i)->coverage);
-        most = fmax(most, verdict_at(stretch, i)->coverage);
-    }
+    Range coverage = RANGE_EMPTY;
+    for (guint i = stretch->first; i < stretch->end; i++)
+        range_add(&coverage, verdict_at(stretch, i)->coverage);
 
     const Scale percent = { 100, "%", false };
-    g_autofree char *low = value_text(least, percent);
-    g_autofree char *high = value_text(most, percent);
+    g_autofree char *low = value_text(coverage.min, percent);
+    g_autofree char *high = value_text(coverage.max, percent);
     g_autofree char *range = g_str_equal(low, high) ? g_strdup(high) : g_strconcat(low, " to ", high, NULL);
     if (is_delivery_ratio(cases_of(goal_at(sentence, verdict_at(stretch, stretch->first)->goal)->metric)))
         g_string_append_printf(stretch->out->text, " only for the %s" NO_BREAK "%% that arrive", range);
@@ -302,8 +300,7 @@ static size_t fewest_random_runs(const Sentence *sentence)
 {
     const Samples *samples = sentence->samples;
     size_t fewest = 0;
-    for (guint i = 0; i < samples->variants->len * samples->points->len; i++) {
-        RowId row = { i / samples->points->len, i % samples->points->len };
+    FOR_ROWS (row, samples) {
         if (goal_row(samples, row)->outcome > OUTCOME_MET_IN_PART)
             continue;
 

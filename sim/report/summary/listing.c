@@ -177,12 +177,11 @@ static bool is_constant(const Samples *samples, guint metric)
     if (!samples_extremes(samples, metric, &least, &most) || least != most)
         return false;
 
-    for (guint v = 0; v < samples->variants->len; v++) {
-        for (guint p = 0; p < samples->points->len; p++) {
-            Estimate runs = samples_mean(samples, v, p, metric);
-            if (runs.least != runs.most || cell_judge(samples, v, p, samples_metric(samples, metric)).marks)
-                return false;
-        }
+    FOR_ROWS (row, samples) {
+        Estimate runs = samples_mean(samples, row.variant, row.point, metric);
+        if (runs.least != runs.most ||
+            cell_judge(samples, row.variant, row.point, samples_metric(samples, metric)).marks)
+            return false;
     }
     return true;
 }

@@ -154,12 +154,6 @@ static void add_own_time(const Draft *draft, const char *metric, const char *wor
         g_ptr_array_add(draft->table->columns, g_steal_pointer(&column));
 }
 
-static double active_time_in(const Draft *draft, guint index)
-{
-    const SummaryRow *row = summary_row(&draft->view, index);
-    return work_active_time(draft->view.samples, row->variant, row->point, row->section);
-}
-
 /* Lost work can raise the rate by shortening this time, so the two stand side by side. */
 static void add_active_time(const Draft *draft)
 {
@@ -168,7 +162,8 @@ static void add_active_time(const Draft *draft)
     bool has_value = false;
 
     for (guint i = 0; i < draft->view.rows->len; i++) {
-        double time = active_time_in(draft, i);
+        const SummaryRow *row = summary_row(&draft->view, i);
+        double time = work_active_time(draft->view.samples, row->variant, row->point, row->section);
         g_autofree char *text = value_text(time, seconds);
         if (isnan(time))
             column_add_empty_cell(column, "");

@@ -24,17 +24,14 @@ static bool has_default(const Section *section, const char *key, const char *usu
 static bool occurs_by_default(const Samples *samples, const char *metric, const char *kind, const char *key,
                               const char *usual)
 {
-    for (guint i = 0; measure_is_built_in(metric) && i < row_count(samples); i++) {
-        guint variant = i % samples->variants->len, point = i / samples->variants->len;
-        if (!(samples_value(samples, variant, point, metric) > 0))
+    FOR_ROWS (row, samples) {
+        if (!measure_is_built_in(metric) || !(samples_value(samples, row.variant, row.point, metric) > 0))
             continue;
 
-        const Ini *settings = settings_of(samples, variant, point);
-        for (guint s = 0; s < settings->sections->len; s++) {
-            const Section *section = settings->sections->pdata[s];
-            if (g_str_equal(section->kind, kind) && has_default(section, key, usual))
+        g_autoptr(GPtrArray) sections = settings_sections(settings_of(samples, row.variant, row.point), kind);
+        for (guint s = 0; s < sections->len; s++)
+            if (has_default(sections->pdata[s], key, usual))
                 return true;
-        }
     }
     return false;
 }
@@ -58,11 +55,10 @@ static void define_completed(const Samples *samples, GPtrArray *footnotes)
 static bool may_have_several_receivers(const Samples *samples)
 {
     const double rounding = 1e-6;
-    for (guint i = 0; i < row_count(samples); i++) {
-        guint variant = i % samples->variants->len, point = i / samples->variants->len;
-        double wanted = samples_value(samples, variant, point, "producer_planned") -
-                        samples_value(samples, variant, point, ACCOUNT_UNWANTED);
-        if (samples_value(samples, variant, point, ACCOUNT_PLANNED) > wanted + rounding)
+    FOR_ROWS (row, samples) {
+        double wanted = samples_value(samples, row.variant, row.point, "producer_planned") -
+                        samples_value(samples, row.variant, row.point, ACCOUNT_UNWANTED);
+        if (samples_value(samples, row.variant, row.point, ACCOUNT_PLANNED) > wanted + rounding)
             return true;
     }
     return false;
@@ -82,10 +78,10 @@ static bool is_held_up(const Samples *samples)
     if (!g_strv_contains(work_metrics(samples), WORK_TIME) || !measure_is_built_in(WORK_TIME_FROM_DUE))
         return false;
 
-    for (guint v = 0; v < samples->variants->len; v++)
-        for (guint p = 0; p < samples->points->len; p++)
-            if (samples_value(samples, v, p, WORK_TIME_FROM_DUE) > margin * samples_value(samples, v, p, WORK_TIME))
-                return true;
+    FOR_ROWS (row, samples)
+        if (samples_value(samples, row.variant, row.point, WORK_TIME_FROM_DUE) >
+            margin * samples_value(samples, row.variant, row.point, WORK_TIME))
+            return true;
     return false;
 }
 
@@ -146,12 +142,11 @@ void messaging_define_headline(const Samples *samples, GPtrArray *footnotes)
 /* Returns the copies that the publishing sockets of ZeroMQ have dropped because their peer was gone. */
 static double drops_of_publishers(const Samples *samples, guint variant, guint point)
 {
-    const GPtrArray *sections = settings_of(samples, variant, point)->sections;
+    g_autoptr(GPtrArray) sections = settings_sections(settings_of(samples, variant, point), "zmq");
     double drops = 0;
     for (guint i = 0; i < sections->len; i++) {
         const Section *section = sections->pdata[i];
-        bool publishes = has_value(section, "type", "PUB") || has_value(section, "type", "XPUB");
-        if (g_str_equal(section->kind, "zmq") && publishes)
+        if (has_value(section, "type", "PUB") || has_value(section, "type", "XPUB"))
             drops += account_count(samples, variant, point, "zmq_dropped_peer_gone", section->name);
     }
     return drops;
@@ -195,17 +190,16 @@ static bool retries_only_errors(const Ini *settings, const Section *client)
 /* True if calls of such a client time out in a row in which its count `repetitions` is 0. */
 static bool times_out_without(const Samples *samples, const char *repetitions, ClientTest *applies)
 {
-    for (guint i = 0; i < row_count(samples); i++) {
-        guint variant = i % samples->variants->len, point = i / samples->variants->len;
-        if (!(samples_value(samples, variant, point, "rpc_deadline_exceeded") > 0))
+    FOR_ROWS (row, samples) {
+        if (!(samples_value(samples, row.variant, row.point, "rpc_deadline_exceeded") > 0))
             continue;
 
-        const Ini *settings = settings_of(samples, variant, point);
+        const Ini *settings = settings_of(samples, row.variant, row.point);
         for (guint s = 0; s < settings->sections->len; s++) {
             const Section *client = settings->sections->pdata[s];
             if (g_str_equal(client->kind, "rpc-client") && applies(settings, client) &&
-                account_count(samples, variant, point, "rpc_deadline_exceeded", client->name) > 0 &&
-                account_count(samples, variant, point, repetitions, client->name) == 0)
+                account_count(samples, row.variant, row.point, "rpc_deadline_exceeded", client->name) > 0 &&
+                account_count(samples, row.variant, row.point, repetitions, client->name) == 0)
                 return true;
         }
     }
@@ -223,11 +217,10 @@ static bool hangs_without_timeout(const Samples *samples, guint variant, guint p
 
 static bool has_hanging_calls(const Samples *samples)
 {
-    for (guint i = 0; measure_is_built_in("rpc_unfinished") && i < row_count(samples); i++) {
-        guint variant = i % samples->variants->len, point = i / samples->variants->len;
-        const GPtrArray *sections = settings_of(samples, variant, point)->sections;
+    FOR_ROWS (row, samples) {
+        const GPtrArray *sections = settings_of(samples, row.variant, row.point)->sections;
         for (guint s = 0; s < sections->len; s++)
-            if (hangs_without_timeout(samples, variant, point, sections->pdata[s]))
+            if (hangs_without_timeout(samples, row.variant, row.point, sections->pdata[s]))
                 return true;
     }
     return false;
@@ -240,7 +233,7 @@ void messaging_advise(const Samples *samples, GPtrArray *footnotes)
                             "attempt that times out by then is never retransmitted.");
     if (times_out_without(samples, "rpc_retries", retries_only_errors))
         add_note(footnotes, "Without attempt-timeout, a call that gets no answer has no further attempt.");
-    if (has_hanging_calls(samples))
+    if (measure_is_built_in("rpc_unfinished") && has_hanging_calls(samples))
         add_note(footnotes, "Some calls had no reply when the run ended. A caller without a deadline never gives up.");
 
     bool can_acknowledge = !account_occurs(samples, "zmq_delivered");

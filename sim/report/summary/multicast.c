@@ -6,7 +6,6 @@
 #include "report/stored/headline.h"
 #include "report/stored/settings.h"
 #include "report/summary/builder_private.h"
-#include "scenario/ini.h"
 
 #define MESSAGE_COST "all_messages_per_delivery"
 
@@ -127,11 +126,10 @@ static void add_phase_table(TableBuilder *builder)
 /* True if some row has receivers, but none that stayed. */
 static bool lacks_stayers(const Samples *samples)
 {
-    for (guint v = 0; v < samples->variants->len; v++)
-        for (guint p = 0; p < samples->points->len; p++)
-            if (samples_named(samples, v, p, "delivery_ratio").count &&
-                !samples_named(samples, v, p, "delivery_ratio_stayed").count)
-                return true;
+    FOR_ROWS (row, samples)
+        if (samples_named(samples, row.variant, row.point, "delivery_ratio").count &&
+            !samples_named(samples, row.variant, row.point, "delivery_ratio_stayed").count)
+            return true;
     return false;
 }
 
@@ -203,11 +201,8 @@ static guint add_part_columns(TableBuilder *builder, const char *metric, const c
 /* Adds a table if the scenario has at least `minimum` sections of this kind. */
 static void add_part_table(TableBuilder *builder, const char *kind, guint minimum, const char *caption)
 {
-    const GPtrArray *sections = settings_shared(builder->samples, NULL)->sections;
-    guint declared = 0;
-    for (guint i = 0; i < sections->len; i++)
-        declared += strcmp(((const Section *)sections->pdata[i])->kind, kind) == 0;
-    if (declared < minimum)
+    g_autoptr(GPtrArray) declared = settings_sections(settings_shared(builder->samples, NULL), kind);
+    if (declared->len < minimum)
         return;
 
     guint parts = add_part_columns(builder, "delivery_ratio", kind, "delivery ratio (%)");

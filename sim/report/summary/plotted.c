@@ -64,10 +64,9 @@ void plotted_add_table(TableBuilder *builder)
         return;
 
     g_autoptr(GArray) plotted = g_array_new(FALSE, FALSE, sizeof(guint));
-    const GPtrArray *sections = settings_file(samples)->sections;
-    for (guint i = 0; i < sections->len; i++)
-        if (g_str_equal(((const Section *)sections->pdata[i])->kind, "plot"))
-            add_metrics_of_plot(samples, sections->pdata[i], plotted);
+    g_autoptr(GPtrArray) plots = settings_sections(settings_file(samples), "plot");
+    for (guint i = 0; i < plots->len; i++)
+        add_metrics_of_plot(samples, plots->pdata[i], plotted);
 
     bool omits = false;
     for (guint i = 0; i < plotted->len; i++) {

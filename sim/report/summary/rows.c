@@ -26,20 +26,9 @@ static bool is_on_grid(const Samples *samples, guint point, guint kept)
 guint summary_distinct_rows(const Samples *samples)
 {
     guint count = 0;
-    for (guint v = 0; v < samples->variants->len; v++)
-        for (guint p = 0; p < samples->points->len; p++)
-            count += sweep_original(samples, v, p) == p;
+    FOR_ROWS (row, samples)
+        count += sweep_original(samples, row.variant, row.point) == row.point;
     return count;
-}
-
-const char *summary_all_rows(const Samples *samples)
-{
-    bool has_sweep = samples->points->len > 1;
-    if (samples->variants->len == 1)
-        return has_sweep ? "at all points of the sweep" : "";
-    if (samples->variants->len == 2)
-        return has_sweep ? "for both variants at all points of the sweep" : "for both variants";
-    return has_sweep ? "for all variants at all points of the sweep" : "for all variants";
 }
 
 /* Brings together the rows of a case that the same keys concern.  The sort is stable. */

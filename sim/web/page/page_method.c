@@ -4,7 +4,6 @@
 #include "experiment/sign_flip.h"
 #include "report/interval/validity.h"
 #include "report/stored/headline.h"
-#include "report/stored/precision.h"
 #include "report/stored/row_facts.h"
 #include "report/stored/settings.h"
 #include "report/summary/messaging.h"

@@ -249,7 +249,7 @@ static void a_difference_has_its_significance(void)
     };
     EACH_ROW (row, rows) {
         g_autoptr(Samples) samples = invent(row->results);
-        Finding finding = comparison_finding(DIFFERENCE_REPORTED, samples, 1, 0, 0, 0);
+        Finding finding = finding_of_rows(DIFFERENCE_REPORTED, samples, (RowPair){ { 1, 0 }, { 0, 0 } }, 0);
         g_assert_cmpstr(finding_significance(&finding), ==, row->significance);
         g_assert_true(isnan(row->p) ? isnan(finding.p) : fabs(finding.p - row->p) < 1e-9);
         g_assert_cmpint(finding.is_void, ==, row->is_void);

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Times in stored results: which are lower bounds, the interval of the interruption, and the shares within a limit. */
 #include "report/described.h"
-#include "report/stored/catch_ups.h"
 #include "report/stored/final_losses.h"
 #include "report/interval/interruption_interval.h"
 #include "report/stored/latencies.h"
