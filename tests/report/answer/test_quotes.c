@@ -57,6 +57,22 @@ static void the_subject_is_what_the_scenario_cares_about(void)
         check_description(row, describe_answer);
 }
 
+/* By the sign test, four equal differences give p = 1/8.  The differences 4, -3 and 1 give t = 0.3. */
+static void senders_are_ordered_only_by_a_test(void)
+{
+#define RIVALS(one, two) SENDERS ";" COMPLETE(one, two) "; row b;" COMPLETE(1, 1)
+    static const Described rows[] = {
+        { RIVALS(0.8 0.8 0.8 0.8 0.8, 0.9 0.9 0.9 0.9 0.9),
+          "* Senders with a, \"two\" completes 90.0 %*; \"one\" 80.0 %*" },
+        { RIVALS(0.8 0.8 0.8 0.8, 0.9 0.9 0.9 0.9), "!*Senders*" },
+        { RIVALS(0.8, 0.9), "!*Senders*" },
+        { SENDERS ";" COMPLETE(0.8, 0.9) EXACT "row b;" COMPLETE(1, 1), "* Senders with a, \"two\" *" },
+        { RIVALS(0.5 0.9 0.7, 0.9 0.6 0.8), "!*Senders*" },
+    };
+    EACH_ROW (row, rows)
+        check_description(row, describe_answer);
+}
+
 static void a_line_must_say_something(void)
 {
     static const Described rows[] = {
@@ -202,6 +218,7 @@ int main(int argc, char **argv)
     g_test_init(&argc, &argv, NULL);
     g_test_set_nonfatal_assertions();
     CASE(the_subject_is_what_the_scenario_cares_about);
+    CASE(senders_are_ordered_only_by_a_test);
     CASE(a_line_must_say_something);
     CASE(beside_a_chosen_subject_a_value_differs_by_a_third);
     CASE(the_other_columns_stand_at_one_point);

@@ -36,7 +36,7 @@ sql bare "DELETE FROM node"       # nothing to replay
 page talk ipc/rpc-server-crash --replications 2
 page group ../tests/web/page/group
 page cases ../tests/web/page/cases
-page senders ipc/rpc-against-queues --replications 2
+page senders ipc/rpc-against-queues --replications 5
 
 cat >"$work/labels" <<'END'
 <script>window.pwned = 1</script>
