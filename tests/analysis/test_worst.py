@@ -127,6 +127,7 @@ unwritten = write("unwritten.ini", "[scenario]\nreplications = 1\n[network]\nlat
                   "nodes = 4\n[protocol]\nkind = flood\n[workload w]\nkind = publish\n")
 found = worst(unwritten, "--crash", 1, "--at", "14.5s")
 check(abs(found["delivery_ratio"] - 15 * 3 / (15 * 3 + 10 * 2)) < 1e-9, "--at lengthens an unwritten stream", found)
+check(" 25 publications" in text("worst", unwritten, "--crash", 1, "--at", "14.5s"), "and the set-up has that length")
 equal(banyan("worst", repaired, "--crash", 1).stderr, "", "but not those at the first publication")
 says(2, "a receiver must stay up", "too many crashes", "worst", scenario("kind = ring\nnodes = 5"), "--crash", 4)
 equal(ask("worst", "s.ini", "--crash", 1)["variants"][0].get("too_large"), 0, "JSON has too_large also if it is 0")
