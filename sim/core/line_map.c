@@ -3,6 +3,8 @@
 
 #include <stdlib.h>
 
+#include "core/compare.h"
+
 typedef struct {
     const char *section; /* the generated one */
     GArray *origins;     /* of LineOrigin; NULL if there are none */
@@ -86,16 +88,9 @@ void line_map_prefer(LineMap *map, guint variant)
     map->preferred = variant;
 }
 
-static int compare_variants(const void *variant, const void *origin)
-{
-    guint wanted = *(const guint *)variant;
-    guint found = ((const LineOrigin *)origin)->variant;
-    return (wanted > found) - (wanted < found);
-}
-
 static LineOrigin preferred_origin(const LineMap *map, const GArray *origins)
 {
-    const LineOrigin *found = bsearch(&map->preferred, origins->data, origins->len, sizeof *found, compare_variants);
+    const LineOrigin *found = bsearch(&map->preferred, origins->data, origins->len, sizeof *found, compare_u32);
     return found ? *found : g_array_index(origins, LineOrigin, 0);
 }
 

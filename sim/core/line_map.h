@@ -9,7 +9,7 @@
 typedef struct LineMap LineMap;
 
 typedef struct {
-    guint variant;
+    guint variant;       /* the first member, so that compare_u32() orders by it */
     int line;            /* in the file of that variant */
     const char *section; /* the user's title of the section */
     const char *key;     /* the user's name of the key; NULL for the title of a section */

@@ -108,8 +108,7 @@ bool settings_goals_differ(const char *then, const char *now)
     return strcmp(old, new) != 0;
 }
 
-/* Returns a table from the path of each file in a value of Plan.inputs to its checksum. */
-static GHashTable *checksums_of(const char *inputs)
+GHashTable *settings_checksums(const char *inputs)
 {
     GHashTable *checksums = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free);
     g_auto(GStrv) lines = g_strsplit(inputs ? inputs : "", "\n", -1);
@@ -150,7 +149,7 @@ static bool is_replaced(GHashTable *old, GHashTable *new, const char *path)
 
 static char *list_files(const char *then, const char *now, bool with_new)
 {
-    g_autoptr(GHashTable) old = checksums_of(then), new = checksums_of(now);
+    g_autoptr(GHashTable) old = settings_checksums(then), new = settings_checksums(now);
     g_auto(GStrv) lines = g_strsplit(now ? now : "", "\n", -1);
     GString *out = g_string_new("");
     for (char **line = lines; *line; line++) {

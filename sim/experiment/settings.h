@@ -16,6 +16,9 @@ char *settings_changed_files(const char *then, const char *now);
  * two plans do not make this list empty: two files can have exchanged their content. */
 char *settings_replaced_files(const char *then, const char *now);
 
+/* Returns a table from the path of each file in a value of Plan.inputs to its checksum. */
+GHashTable *settings_checksums(const char *inputs);
+
 /* True if two scenarios differ in their [expect] sections. */
 bool settings_goals_differ(const char *then, const char *now);
 

@@ -34,14 +34,8 @@ static bool is_surely_idle(const World *world, const FailureRecord *record)
 {
     if (!is_outside_overlay(world, record))
         return false;
-    if (!record->cuts_links && !record->loses_on_link)
-        return true;
-
-    const Part *protocol;
-    for (guint i = 0; (protocol = scenario_protocol_part(world->scenario, i)); i++)
-        if (!part_has_trait(world->scenario, protocol, TRAIT_KEEPS_TO_LINKS))
-            return false;
-    return true;
+    return (!record->cuts_links && !record->loses_on_link) ||
+           protocol_has_trait_everywhere(world->scenario, TRAIT_KEEPS_TO_LINKS);
 }
 
 static bool any_hits_overlay(const World *world)

@@ -36,8 +36,7 @@ double shortfall_count(const Shortfall *shortfall, const ShortfallRow *row, cons
 /* Returns NaN if the run lacks the metric. */
 static double stored_value(const Samples *samples, const ShortfallRow *row, const char *metric, uint32_t replication)
 {
-    int index = samples_find(samples->metrics, metric);
-    return index < 0 ? NAN : samples_at(samples, row->stored_variant, row->stored_point, (guint)index, replication);
+    return samples_named_at(samples, (RowId){ row->stored_variant, row->stored_point }, metric, replication);
 }
 
 /* Sets the place of a row.  Returns false if the variant plans no item at any point. */

@@ -7,6 +7,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "core/compare.h"
 #include "core/error.h"
 #include "experiment/database/additions.h"
 #include "experiment/database/schema.h"
@@ -95,9 +96,7 @@ bool archive_begin(Archive *archive, const Writer *writer, GError **error)
 
 static int by_falling_number(gconstpointer one, gconstpointer other)
 {
-    uint64_t a = *(const uint64_t *)one;
-    uint64_t b = *(const uint64_t *)other;
-    return (a < b) - (a > b);
+    return compare_u64(other, one);
 }
 
 /* Returns the numbers (uint64_t) of the directories, the highest first. */

@@ -10,6 +10,7 @@
 #include <stdlib.h>
 
 #include "core/compare.h"
+#include "core/node.h"
 #include "figure/sequence/chart.h"
 #include "world/observe/messages/layer.h"
 
@@ -116,10 +117,7 @@ static GArray *read_pairs(Samples *samples, gint64 run, SimTime failure)
 
 static bool is_selected(const Selection *selection, guint node)
 {
-    for (guint i = 0; i < selection->count; i++)
-        if (selection->nodes[i] == node)
-            return true;
-    return false;
+    return node_find(selection->nodes, selection->count, node) < selection->count;
 }
 
 /* Returns the peers of the selected nodes: a map from a node to its Candidate. */

@@ -14,9 +14,8 @@
 static double amount_of(const Samples *samples, const PlotCell *cell, const OutsideWindow *outside, const char *name,
                         uint32_t replication)
 {
-    int metric = samples_find(samples->metrics, name);
-    guint count = 0;
-    const Sample *list = metric < 0 ? NULL : samples_of(samples, cell->variant, cell->point, (guint)metric, &count);
+    guint count;
+    const Sample *list = samples_of_named(samples, (RowId){ cell->variant, cell->point }, name, &count);
     const Sample *found = count ? bsearch(&replication, list, count, sizeof *list, compare_u32) : NULL;
     if (!found)
         return NAN;
@@ -28,8 +27,7 @@ static double amount_of(const Samples *samples, const PlotCell *cell, const Outs
 static Estimate total_of(const Samples *samples, const PlotCell *cell, const MetricParts *total, double *parts)
 {
     guint count, known = 0;
-    const Sample *runs =
-        samples_of(samples, cell->variant, cell->point, (guint)samples_find(samples->metrics, total->metric), &count);
+    const Sample *runs = samples_of_named(samples, (RowId){ cell->variant, cell->point }, total->metric, &count);
     g_autofree double *amounts = g_new(double, count + 1);
     g_autofree double *divisors = g_new(double, count + 1);
     g_autoptr(OutsideWindow) outside = total->is_cost ? outside_window_read(samples, cell->variant, cell->point) : NULL;

@@ -107,13 +107,11 @@ static bool take_attributes(Dot *dot, GHashTable *out)
     return true;
 }
 
-static int by_name(gconstpointer a, gconstpointer b) { return strcmp(a, b); }
-
 /* Sets the attributes of a node, or of a link if `node` is NODE_NONE.  Sorts them by name, so that
  * the order of the columns does not depend on the hash table. */
 static void set_attributes(Dot *dot, GHashTable *attributes, NodeId node, guint link)
 {
-    g_autoptr(GList) names = g_list_sort(g_hash_table_get_keys(attributes), by_name);
+    g_autoptr(GList) names = g_list_sort(g_hash_table_get_keys(attributes), (GCompareFunc)strcmp);
     for (GList *at = names; at; at = at->next) {
         const char *value = g_hash_table_lookup(attributes, at->data);
         if (node == NODE_NONE) {

@@ -333,3 +333,12 @@ bool protocol_has_trait(const Scenario *scenario, Trait trait)
             return true;
     return false;
 }
+
+bool protocol_has_trait_everywhere(const Scenario *scenario, Trait trait)
+{
+    const Part *protocol;
+    for (guint i = 0; (protocol = scenario_protocol_part(scenario, i)); i++)
+        if (!part_has_trait(scenario, protocol, trait))
+            return false;
+    return true;
+}

@@ -54,8 +54,9 @@ const GPtrArray *scenario_parts_of(const Scenario *scenario, const SectionKind *
 /* True if the kind of a section has the trait (core/facts.h) with the values of this section. */
 bool part_has_trait(const Scenario *scenario, const Part *part, Trait trait);
 
-/* True if the protocol has the trait on some nodes; a set of nodes can have its own values. */
+/* True if the protocol has the trait on some nodes, or on all; a set of nodes can have its own values. */
 bool protocol_has_trait(const Scenario *scenario, Trait trait);
+bool protocol_has_trait_everywhere(const Scenario *scenario, Trait trait);
 
 /* Describes a section of the type `section`, such as "network", that has no name.  False if there is no such type. */
 bool subject_unnamed(const Scenario *scenario, const char *section, Subject *subject);

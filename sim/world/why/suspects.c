@@ -2,6 +2,7 @@
 #include "world/why/suspects.h"
 
 #include "core/binary_search.h"
+#include "graph/cut_sets.h"
 #include "network/file_links.h"
 #include "world/availability.h"
 #include "world/transport/disturbance.h"
@@ -77,21 +78,15 @@ typedef struct {
     bool up, ends_other;
 } Transition;
 
-static gint by_place(gconstpointer x, gconstpointer y)
-{
-    const Downtime *one = x, *other = y;
-    if (one->a != other->a)
-        return one->a < other->a ? -1 : 1;
-    return (one->b > other->b) - (one->b < other->b);
-}
+G_STATIC_ASSERT(offsetof(Downtime, b) == offsetof(GraphElement, b)); /* so downtimes are compared by their place */
 
 /* `transitions` is sorted by time.  A repair ends the oldest open downtime of its section, or of any section. */
 static void downtimes_fill(GArray *downtimes, GArray *transitions)
 {
-    g_array_sort(transitions, by_place); /* keeps the order of equal items */
+    g_array_sort(transitions, graph_element_compare); /* keeps the order of equal items */
     for (guint i = 0, open = 0; i < transitions->len; i++) {
         const Transition *transition = &g_array_index(transitions, Transition, i);
-        if (i && by_place(transition, transition - 1))
+        if (i && graph_element_compare(transition, transition - 1))
             open = downtimes->len;
 
         if (!transition->up)
@@ -132,9 +127,9 @@ const Downtime *downtime_next(const Suspects *all, const Downtime *after, NodeId
     const Downtime *list = (const Downtime *)(void *)all->downtimes->data, wanted = { .a = a, .b = b };
     guint low = after ? (guint)(after - list) + 1 : all->first_downtime[a];
     guint high = after ? low : all->first_downtime[a + 1];
-    low = binary_search(i, low, high, by_place(&list[i], &wanted) < 0);
+    low = binary_search(i, low, high, graph_element_compare(&list[i], &wanted) < 0);
 
-    for (; low < all->downtimes->len && !by_place(&list[low], &wanted) && list[low].begin <= until; low++)
+    for (; low < all->downtimes->len && !graph_element_compare(&list[low], &wanted) && list[low].begin <= until; low++)
         if (list[low].end > from)
             return &list[low];
     return NULL;

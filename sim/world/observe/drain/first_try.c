@@ -111,12 +111,7 @@ static bool components_are_closed(const World *world, const FirstTry *first)
 {
     if (!world->graph || first->has_churn || world->cuts.flaps || world->cuts.partitions)
         return false;
-
-    const Part *protocol;
-    for (guint i = 0; (protocol = scenario_protocol_part(world->scenario, i)); i++)
-        if (!part_has_trait(world->scenario, protocol, TRAIT_KEEPS_TO_LINKS))
-            return false;
-    return true;
+    return protocol_has_trait_everywhere(world->scenario, TRAIT_KEEPS_TO_LINKS);
 }
 
 /* True if a component has a node with the publication or piece, and one that wants it.  A restarted node can be both:
