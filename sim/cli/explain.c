@@ -2,7 +2,6 @@
 /* `explain`: describes everything that has a given name. */
 #include <string.h>
 
-#include "cli/explain_search.h"
 #include "cli/glossary.h"
 #include "cli/plugin.h"
 #include "cli/words.h"

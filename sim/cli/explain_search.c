@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-#include "cli/explain_search.h"
+/* The part of `explain` that searches values and descriptions for a word. */
+#include "cli/words.h"
 
 #include <string.h>
 
-#include "cli/words.h"
 #include "core/synonym.h"
 #include "core/word_search.h"
 #include "scenario/metrics.h"

@@ -8,6 +8,7 @@
 
 #include "cli/warnings.h"
 #include "core/error.h"
+#include "core/strv.h"
 #include "core/suggest.h"
 #include "experiment/workers/ranks.h"
 #include "report/answer/answer.h"
@@ -79,20 +80,18 @@ static bool could_have(const Samples *samples, const char *name)
 /* Returns the names that --metric has given, one by one.  Free them with g_strfreev(). */
 static char **asked_names(const Samples *samples, const PrintOrder *order)
 {
-    GPtrArray *names = g_ptr_array_new();
+    g_autoptr(GStrvBuilder) names = g_strv_builder_new();
     for (char *const *value = order->metrics; value && *value; value++) {
         if (!strchr(*value, ',') || samples_find(samples->metrics, *value) >= 0) {
-            g_ptr_array_add(names, g_strdup(*value));
+            g_strv_builder_add(names, *value);
             continue;
         }
 
         g_auto(GStrv) items = parse_list(*value);
-        for (char **item = items; *item; item++)
-            g_ptr_array_add(names, g_strdup(*item));
+        strv_builder_add_all(names, items);
     }
 
-    g_ptr_array_add(names, NULL);
-    return (char **)g_ptr_array_free(names, FALSE);
+    return g_strv_builder_end(names);
 }
 
 static bool asks_for_all(const Samples *samples, const PrintOrder *order)

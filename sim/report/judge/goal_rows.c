@@ -101,12 +101,3 @@ void goal_rows_judge(const Plan *plan, Samples *samples)
         samples->goal_rows[row_index(samples, row)] = all;
     }
 }
-
-bool goal_verdicts_differ(const Samples *samples, RowId a, RowId b)
-{
-    if (!samples->goal_rows)
-        return false;
-
-    const GoalRow *first = goal_row(samples, a), *second = goal_row(samples, b);
-    return first->outcome != second->outcome || first->goal != second->goal;
-}

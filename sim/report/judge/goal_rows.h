@@ -34,6 +34,3 @@ static inline const GoalRow *goal_row(const Samples *samples, RowId row)
 {
     return &samples->goal_rows[row_index(samples, row)];
 }
-
-/* True if the rows have verdicts, and these differ in more than their proof. */
-bool goal_verdicts_differ(const Samples *samples, RowId a, RowId b);

@@ -98,15 +98,6 @@ char *interruption_undefined_text(const Samples *samples)
 
 /* ---- limits of lateness ---- */
 
-static void explain_replaced_metric(GPtrArray *footnotes)
-{
-    ResultNotice *note =
-        notices_add(footnotes, NOTICE_FOOTNOTE,
-                    "The study's own metric \"" INTERRUPTION_OPEN "\" replaces the built-in one. So an interruption "
-                    "that is still growing may lack its mark, or meet a goal.");
-    note->advice = g_strdup("Give your metric another name.");
-}
-
 void interruption_explain(const Samples *samples, GPtrArray *footnotes)
 {
     bool with_deadline = false;
@@ -121,8 +112,14 @@ void interruption_explain(const Samples *samples, GPtrArray *footnotes)
                 "The interruption is how much of the stream the average receiver misses or gets late: after %s%s%s.",
                 with_deadline ? "the deadline" : "", with_deadline && without_deadline ? ", or else after " : "",
                 without_deadline ? "about 4 times the mean latency before the failure" : "");
-    if (!measure_is_built_in(INTERRUPTION_OPEN))
-        explain_replaced_metric(footnotes);
+    if (measure_is_built_in(INTERRUPTION_OPEN))
+        return;
+
+    ResultNotice *note =
+        notices_add(footnotes, NOTICE_FOOTNOTE,
+                    "The study's own metric \"" INTERRUPTION_OPEN "\" replaces the built-in one. So an interruption "
+                    "that is still growing may lack its mark, or meet a goal.");
+    note->advice = g_strdup("Give your metric another name.");
 }
 
 /* The largest limit, so that the slowest row keeps a value.  It is rounded up to two digits, and to whole microseconds. */

@@ -5,6 +5,9 @@
 #include "scenario/plan.h"
 #include "world/result.h"
 
+/* True if some run has a remark on this topic (world/features/note_topics.h); on any, if it is NULL. */
+bool runs_have_remark(const Samples *samples, const char *topic);
+
 /* Appends the warnings and then the notes of the runs as ResultNotice *, without the topic `except`, which may be NULL. */
 void notices_add_remarks(const Samples *samples, const char *except, GPtrArray *notices);
 

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "core/declared.h"
+#include "report/judge/result_warnings.h"
 #include "report/setup/setup_private.h"
 #include "report/stored/account.h"
 #include "report/stored/written.h"

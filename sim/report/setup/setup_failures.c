@@ -10,6 +10,7 @@
 #include "registry.h"
 #include "registry/plugins.h"
 #include "report/format/layout.h"
+#include "report/judge/result_warnings.h"
 #include "report/stored/headline.h"
 #include "report/stored/row_facts.h"
 #include "report/setup/setup_private.h"

@@ -268,7 +268,9 @@ static void add_publications(Description *setup, const Section *section)
 static void add_workload(Description *setup, const Section *section)
 {
     if (!publishing_kind(setup, section)) {
-        phrase_section(setup, section);
+        gsize start = setup->text->len;
+        phrase_value(setup, "; ", section->title);
+        phrase_section_end(setup, section, start, setup->text->len);
         return;
     }
 

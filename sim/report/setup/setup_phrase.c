@@ -5,7 +5,6 @@
 #include "core/compare.h"
 #include "core/phrase.h"
 #include "report/format/layout.h"
-#include "report/stored/query.h"
 #include "report/stored/sweep.h"
 #include "report/setup/setup_private.h"
 #include "report/format/table.h"
@@ -291,16 +290,6 @@ Range description_publications(const Description *setup)
     return due;
 }
 
-bool runs_have_remark(const Samples *samples, const char *topic)
-{
-    if (!samples->metrics->len)
-        return false;
-
-    g_autoptr(sqlite3_stmt) remarks = query_of_runs(
-        samples, "SELECT 1 FROM remark JOIN run ON run.id = remark.run WHERE topic = ?4 AND " QUERY_RUNS, topic);
-    return remarks && sql_next(remarks);
-}
-
 /* ---- writing ---- */
 
 void texts_add_once(GPtrArray *texts, char *text)
@@ -488,13 +477,6 @@ void phrase_shared(Description *setup, const char *words, const char *section, c
 {
     if (description_shared(setup, section, key))
         (void)phrase_known(setup, words, section, key);
-}
-
-void phrase_section(Description *setup, const Section *section)
-{
-    gsize start = setup->text->len;
-    phrase_value(setup, "; ", section->title);
-    phrase_section_end(setup, section, start, setup->text->len);
 }
 
 void phrase_section_end(Description *setup, const Section *section, gsize start, gsize without_keys)

@@ -93,9 +93,6 @@ Range description_means(const Description *setup, const char *metric);
 /* The same for the number of publications that were due, made or not. */
 Range description_publications(const Description *setup);
 
-/* True if some run has a remark on this topic (world/features/note_topics.h). */
-bool runs_have_remark(const Samples *samples, const char *topic);
-
 /* Takes `text`, and adds it unless the array has an equal one. */
 void texts_add_once(GPtrArray *texts, char *text);
 
@@ -122,10 +119,8 @@ void phrase_shared(Description *setup, const char *words, const char *section, c
 /* The next phrase begins a new line. */
 void phrase_new_line(Description *setup);
 
-/* Names a section with the keys that the text has not covered; says nothing if there are none. */
-void phrase_section(Description *setup, const Section *section);
-
-/* Does the rest of this for a section whose name is in the text, from the offset `start` to `without_keys`. */
+/* Ends a section whose name is in the text, from the offset `start` to `without_keys`, with the keys that the text has
+ * not covered.  Removes the name if there are none. */
 void phrase_section_end(Description *setup, const Section *section, gsize start, gsize without_keys);
 
 NodesKind written_nodes_kind(const char *text);

@@ -94,7 +94,8 @@ static void add_shares(Table *table, const InTime *in_time, RowId row)
 /* Adds rows.other, with the swept keys that concern the pair. */
 static void add_row(Table *table, const DifferenceTable *content, const InTime *in_time, RowPair rows)
 {
-    differences_add_labels(table, content, rows);
+    differences_add_point(table, content, rows);
+    table_take(table, differences_colored_name(content, rows.other));
     add_shares(table, in_time, rows.other);
 
     const InTimeRow *row = judged_row(in_time, rows.other);

@@ -51,9 +51,9 @@ CellText differences_cell(const Samples *samples, const Finding *finding, Scale 
 /* False if the headings say only "baseline", so that the title has to name it. */
 bool differences_headings_have_names(const DifferenceTable *content);
 
-/* For a table in which each row names its variant or setting: add these columns, and their cells for rows.other. */
+/* For a table in which each row names its variant or setting: add these columns, and the cells of the swept keys. */
 void differences_add_label_columns(Table *table, const DifferenceTable *content);
-void differences_add_labels(Table *table, const DifferenceTable *content, RowPair rows);
+void differences_add_point(Table *table, const DifferenceTable *content, RowPair rows);
 
 /* The cell of the last column.  Free it. */
 char *differences_verdict_text(const DifferenceTable *content, RowPair rows, Decision decision);

@@ -152,7 +152,7 @@ static const char *verdict_heading(const DifferenceTable *content)
 
 /* ---- cells ---- */
 
-static void add_point(Table *table, const DifferenceTable *content, RowPair rows)
+void differences_add_point(Table *table, const DifferenceTable *content, RowPair rows)
 {
     const Samples *samples = content->samples;
     for (guint key = 0; key < samples->keys->len; key++) {
@@ -160,12 +160,6 @@ static void add_point(Table *table, const DifferenceTable *content, RowPair rows
         if (!is_compared_key(content, key))
             table_add(table, differences_key_concerns(samples, rows, key) ? value : SWEEP_ANY_VALUE);
     }
-}
-
-void differences_add_labels(Table *table, const DifferenceTable *content, RowPair rows)
-{
-    add_point(table, content, rows);
-    table_take(table, differences_colored_name(content, rows.other));
 }
 
 static void add_value(Table *table, const Samples *samples, const ComparedQuantity *quantity, RowId row)
@@ -235,7 +229,7 @@ static void add_row(Table *table, const DifferenceTable *content, Columns has, c
     RowPair rows = differences_pair(content, pair);
     if (has.quantity)
         table_add(table, quantity->heading);
-    add_point(table, content, rows);
+    differences_add_point(table, content, rows);
 
     /* A variant's own value stands next to its name. */
     if (has.rival)

@@ -281,12 +281,18 @@ static void append_stretch(const Sentence *sentence, const Stretch *stretch)
         g_string_append_c(text, ')');
 }
 
+/* A difference in the proof does not count. */
+static bool verdicts_agree(const GoalRow *one, const GoalRow *other)
+{
+    return one->outcome == other->outcome && one->goal == other->goal;
+}
+
 static char *series_text(const Sentence *sentence, const Study *study, const Series *series)
 {
     SeriesText out = { study, series, g_string_new(""), false };
     for (guint first = 0, end = 1; first < series->rows->len; first = end++) {
-        while (end < series->rows->len &&
-               !goal_verdicts_differ(study->samples, series_row(series, first), series_row(series, end)))
+        const GoalRow *verdict = goal_row(study->samples, series_row(series, first));
+        while (end < series->rows->len && verdicts_agree(verdict, goal_row(study->samples, series_row(series, end))))
             end++;
         append_stretch(sentence, &(Stretch){ &out, first, end });
     }
