@@ -12,7 +12,8 @@ says(2, "500 ms must be longer than 'heartbeat', which is 1 s by default", "a sw
      "check", scenario(TREE + "repair = root; [sweep] protocol.timeout = 500 ms, 2 s"))
 says(2, "'overlay.arity' is a swept key", "a swept key is not taken for a misspelt metric",
      "check", scenario(TREE + "[sweep] overlay.arity = 2, 3; [plot p] y = overlay.arity"))
-says(0, "new-root = yes", "the set-up names new-root", "run", scenario(TREE + "repair = root"), "-o", "root")
+says(0, "new-root = no", "the set-up names a new-root that differs from the default",
+     "run", scenario(TREE + "repair = root; new-root = no"), "-o", "root")
 says(0, "Each workload is measured by itself", "a crash between two workloads is explained",
      "run", scenario("[workload v] kind = publish; source = 2; start = 10 s; publications = 5; "
                      "[failure f] kind = crash; nodes = 0; at = 10 s"), "--metric", "interruption_ms")

@@ -39,6 +39,7 @@ struct LiveWorld {
     uint64_t repeats;           /* counts the runs of the button "Publish 50 times"; gives each a new seed */
     bool is_published;          /* false after a change that prepares the next publication */
     GPtrArray *dots;            /* the messages that make up the chart (char *) */
+    size_t chart_bytes;         /* their total length */
     char *replay;               /* the last message on the state of the replay, or NULL */
     gint64 replay_time;         /* when it arrived: monotonic time, us */
 };

@@ -15,7 +15,7 @@
 #include "scenario/make.h"
 #include "scenario/node_names.h"
 
-enum { MOST_NODES = 5000, MOST_FAILURES = 20000, MOST_REPEATS = 100 };
+enum { MOST_NODES = 5000, MOST_FAILURES = 20000, MOST_REPEATS = 100, MOST_CHART_BYTES = 32 << 20 };
 static const double MOST_MESSAGES = 5e6;                /* limit per run, so that a run takes only a few seconds */
 static const double LONGEST_TIME = 1e7;                 /* latest time that a viewer can choose, ms */
 
@@ -277,12 +277,25 @@ static bool do_publish(const Request *request)
     return spread(request);
 }
 
-/* The page sends the dots of a publication after its replay, because viewers can change it until then. */
+static bool add_dots(const Request *request, const char *dots)
+{
+    LiveWorld *world = request->world;
+    if (world->chart_bytes + strlen(dots) > MOST_CHART_BYTES)
+        return error_set(request->error, SIM_ERROR_RANGE, "the chart is full; start afresh");
+
+    world->chart_bytes += strlen(dots);
+    g_ptr_array_add(world->dots, g_strdup(dots));
+    g_ptr_array_add(request->answers, g_strdup(dots));
+    return true;
+}
+
+/* The page sends the dots of a publication after its replay, because viewers can change it until then.  All viewers
+ * get this message, so it must not pass for another. */
 static bool do_dots(const Request *request)
 {
-    g_ptr_array_add(request->world->dots, g_strdup(request->line));
-    g_ptr_array_add(request->answers, g_strdup(request->line));
-    return true;
+    if (g_strcmp0(text(request, "say"), "dots") != 0)
+        return error_set(request->error, SIM_ERROR_SYNTAX, "dots need \"say\": \"dots\"");
+    return add_dots(request, request->line);
 }
 
 /* Publishes several times, each time with different crashed nodes.  Each run adds one dot per variant to the figure. */
@@ -297,7 +310,7 @@ static bool do_repeat(const Request *request)
         g_autoptr(GPtrArray) results = plan ? run_all(plan, false, request->error) : NULL;
         if (!results) return false;
         g_autofree char *dots = live_answer_dots(world, plan, results, share);
-        do_dots(&(Request){ .world = world, .answers = request->answers, .line = dots });
+        if (!add_dots(request, dots)) return false;
     }
     return true;
 }

@@ -57,6 +57,24 @@ static void a_crash_during_the_replay_keeps_the_past(void)
     live_world_free(world);
 }
 
+static void the_chart_takes_only_dots_and_has_a_limit(void)
+{
+    LiveWorld *world = live_world_open(NULL, NULL);
+    g_autoptr(GPtrArray) forged = ask(world, "{\"say\":\"role\",\"do\":\"dots\"}");
+    g_assert_null(said(forged, "role"));
+    g_assert_nonnull(said(forged, "problem"));
+
+    /* 32 MiB hold 167 messages of 200 kB. */
+    g_autofree char *large = g_strdup_printf("{\"say\":\"dots\",\"do\":\"dots\",\"name\":\"%200000s\"}", "");
+    guint kept = 0;
+    for (int i = 0; i < 170; i++) {
+        g_autoptr(GPtrArray) answers = ask(world, large);
+        kept += said(answers, "dots") != NULL;
+    }
+    g_assert_cmpuint(kept, ==, 167);
+    live_world_free(world);
+}
+
 /* The tree has repaired the crash of node 1 when the publication comes.  The link to node 13 breaks just then. */
 static void the_reason_is_the_failure_that_did_harm(void)
 {
@@ -447,6 +465,7 @@ int main(int argc, char **argv)
     g_test_add_func("/live/a_crash_cuts_a_branch_of_the_tree", a_crash_cuts_a_branch_of_the_tree);
     g_test_add_func("/live/a_crash_during_the_replay_keeps_the_past", a_crash_during_the_replay_keeps_the_past);
     g_test_add_func("/live/the_reason_is_the_failure_that_did_harm", the_reason_is_the_failure_that_did_harm);
+    g_test_add_func("/live/the_chart_takes_only_dots_and_has_a_limit", the_chart_takes_only_dots_and_has_a_limit);
     g_test_add_func("/live/group", the_page_publishes_to_a_fixed_group);
     g_test_add_func("/live/all_members_stay_subscribed", all_members_stay_subscribed);
     g_test_add_func("/live/the_lesson_shows_what_it_says", the_lesson_shows_what_it_says);
