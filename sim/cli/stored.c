@@ -8,7 +8,6 @@
 #include "experiment/affordable.h"
 #include "experiment/database/inventory.h"
 #include "experiment/update/update.h"
-#include "scenario/hint/metrics.h"
 #include "scenario/metrics.h"
 
 uint32_t stored_replications(const char *results, const Plan *plan)

@@ -61,13 +61,6 @@ static bool same_origin(char *const *first, char *const *other, GError **error)
                      difference);
 }
 
-/* True if `precision` has decided the number of runs. */
-static bool is_adaptive(sqlite3 *db)
-{
-    g_autofree char *runs = database_meta(db, META_PRECISE_RUNS);
-    return runs != NULL;
-}
-
 /* Checks that no run of `source` is in `db`. */
 static bool has_new_runs(sqlite3 *db, sqlite3 *source, const char *file, GError **error)
 {
@@ -82,7 +75,8 @@ static bool has_new_runs(sqlite3 *db, sqlite3 *source, const char *file, GError 
         if (sql_next(stored) && !count++) example = g_strdup((char *)sqlite3_column_text(runs, 1));
     }
     if (!sql_check(NULL, error)) return false;
-    const char *remedy = is_adaptive(db) || is_adaptive(source)
+    bool is_adaptive = !meta_has_value(db, META_PRECISE_RUNS, NULL) || !meta_has_value(source, META_PRECISE_RUNS, NULL);
+    const char *remedy = is_adaptive
         ? "`precision` lets a task run beyond its replications, so run the tasks in new directories with "
           "--set scenario.precision=off"
         : "use a different first-replication on each machine";
@@ -131,8 +125,7 @@ static bool copy(sqlite3 *db, const char *file, const char *target, bool first, 
 {
     g_autoptr(sqlite3) source = database_read(file, error);
     if (!source) return false;
-    g_autofree char *details = database_meta(source, "details");
-    bool all = first || g_strcmp0(details, "figures") != 0;
+    bool all = first || !meta_has_value(source, "details", "figures");
     /* One transaction, because a run may be adding to the source. */
     bool ok = database_exec(source, file, "BEGIN", error) && has_new_runs(db, source, file, error);
     for (const char *const *table = schema_tables; ok && *table; table++) {

@@ -11,6 +11,7 @@ enum { GROUP = 16 }; /* number of rows per INSERT; twice as fast as one INSERT f
 #define RUN_COLUMNS "(" SCHEMA_RUN_COLUMNS ")"
 #define RUN_VALUES "(?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8)"
 #define RUN_INSERT "INSERT INTO run" RUN_COLUMNS " VALUES" RUN_VALUES
+#define RUN_UPSERT RUN_INSERT " ON CONFLICT(id) DO UPDATE SET " RUN_COLUMNS " = " RUN_VALUES
 
 struct Rows {
     sqlite3 *db;
@@ -26,17 +27,7 @@ static void finalize(gpointer statement)
     sqlite3_finalize(statement);
 }
 
-/* Appends the prepared statement to `list`, or a NULL placeholder if `sql` is NULL. */
-static bool prepare(const Rows *rows, GPtrArray *list, const char *sql)
-{
-    sqlite3_stmt *statement = sql ? sql_prepare(rows->db, sql) : NULL;
-    if (sql && !statement)
-        return false;
-    g_ptr_array_add(list, statement);
-    return true;
-}
-
-static bool prepare_insert(const Rows *rows, GPtrArray *list, const ResultTable *table, guint count)
+static sqlite3_stmt *prepare_insert(sqlite3 *db, const ResultTable *table, guint count)
 {
     /* After a failure the whole transaction is rolled back, so SQLite need not keep a journal for each statement. */
     g_autoptr(GString) sql = g_string_new("INSERT OR FAIL INTO ");
@@ -48,33 +39,7 @@ static bool prepare_insert(const Rows *rows, GPtrArray *list, const ResultTable 
         for (guint c = 0; c < pack_columns(table) + schema_numbers_rows(table); c++)
             g_string_append(sql, ", ?");
     }
-    return prepare(rows, list, pack_is_packed(table) ? NULL : g_string_append_c(sql, ')')->str);
-}
-
-static bool prepare_all(Rows *rows)
-{
-    for (const ResultTable *table = result_tables; table->name; table++)
-        if (!prepare_insert(rows, rows->one, table, 1) || !prepare_insert(rows, rows->groups, table, GROUP))
-            return false;
-
-    for (const char *const *name = schema_run_tables; *name; name++) {
-        g_autofree char *sql =
-            g_strdup_printf("DELETE FROM %s%s WHERE run = ?", *name, schema_packed_table(*name) ? "_block" : "");
-        if (!prepare(rows, rows->forget, sql))
-            return false;
-    }
-
-    rows->blocks = blocks_new(rows->db);
-    if (!rows->blocks)
-        return false;
-
-    rows->add_run = sql_prepare(rows->db, RUN_INSERT);
-    if (!rows->add_run)
-        return false;
-
-    rows->change_run = sql_prepare(rows->db, RUN_INSERT " ON CONFLICT(id) DO UPDATE SET " RUN_COLUMNS " = " RUN_VALUES);
-    rows->forget_run = rows->change_run ? sql_prepare(rows->db, "DELETE FROM run WHERE id = ?") : NULL;
-    return rows->forget_run != NULL;
+    return pack_is_packed(table) ? NULL : sql_prepare(db, g_string_append_c(sql, ')')->str);
 }
 
 Rows *rows_new(sqlite3 *db, const char *path, GError **error)
@@ -82,11 +47,27 @@ Rows *rows_new(sqlite3 *db, const char *path, GError **error)
     g_autoptr(Rows) rows = g_new(Rows, 1);
     *rows = (Rows){ .db = db,
                     .path = path,
+                    .add_run = sql_prepare(db, RUN_INSERT),
+                    .change_run = sql_prepare(db, RUN_UPSERT),
+                    .forget_run = sql_prepare(db, "DELETE FROM run WHERE id = ?"),
                     .one = g_ptr_array_new_with_free_func(finalize),
                     .groups = g_ptr_array_new_with_free_func(finalize),
                     .forget = g_ptr_array_new_with_free_func(finalize) };
 
-    if (!prepare_all(rows)) {
+    for (const ResultTable *table = result_tables; table->name; table++) {
+        g_ptr_array_add(rows->one, prepare_insert(db, table, 1));
+        g_ptr_array_add(rows->groups, prepare_insert(db, table, GROUP));
+    }
+    for (const char *const *name = schema_run_tables; *name; name++) {
+        g_autofree char *sql =
+            g_strdup_printf("DELETE FROM %s%s WHERE run = ?", *name, schema_packed_table(*name) ? "_block" : "");
+        g_ptr_array_add(rows->forget, sql_prepare(db, sql));
+    }
+    if (!sql_check(path, error))
+        return NULL;
+
+    rows->blocks = blocks_new(db);
+    if (!rows->blocks) {
         database_fail(db, path, error);
         return NULL;
     }
@@ -169,14 +150,6 @@ static bool put_table(const Rows *rows, guint index, int64_t run, const GArray *
     return true;
 }
 
-static bool put_tables(Rows *rows, int64_t run, const RunResult *result, const GByteArray *packed, GError **error)
-{
-    for (guint i = 0; i < rows->one->len; i++)
-        if (rows->one->pdata[i] && !put_table(rows, i, run, result_array(result, &result_tables[i])))
-            return database_fail(rows->db, rows->path, error);
-    return blocks_put(rows->blocks, run, packed, rows->path, error);
-}
-
 bool rows_put(Rows *rows, const RunKey *key, const RunResult *result, GError **error)
 {
     if (!put_run(rows, key, result))
@@ -184,8 +157,12 @@ bool rows_put(Rows *rows, const RunKey *key, const RunResult *result, GError **e
     if (!result)
         return true;
 
+    for (guint i = 0; i < rows->one->len; i++)
+        if (rows->one->pdata[i] && !put_table(rows, i, (int64_t)key->id, result_array(result, &result_tables[i])))
+            return database_fail(rows->db, rows->path, error);
+
     g_autoptr(GByteArray) packed = result->packed ? g_byte_array_ref(result->packed) : pack_tables(result);
-    return put_tables(rows, (int64_t)key->id, result, packed, error);
+    return blocks_put(rows->blocks, (int64_t)key->id, packed, rows->path, error);
 }
 
 bool rows_forget(Rows *rows, uint64_t id, GError **error)

@@ -9,22 +9,18 @@
 
 enum { MOST_LINES = 40 };
 
-/* Returns the key that a value of --set names, and sets *section to the kind of its section; NULL if it is invalid. */
-static const char *key_of(const char *override, const char **section)
+/* Parses values of --set, without a file.  Invalid ones are left out. */
+static Layers *layers_of(const char *const *overrides)
 {
     g_autoptr(Faults) ignored = faults_new("");
-    g_autoptr(Layers) layers = layers_read(ini_new(), (const char *const[]){ override, NULL }, ignored);
-    const Section *set = layers->sets->sections->len ? layers->sets->sections->pdata[0] : NULL;
-    const char *key = set ? g_intern_string(g_array_index(set->entries, Entry, 0).key) : NULL;
-    *section = set ? g_intern_string(set->kind) : NULL;
-
-    return key;
+    return layers_read(ini_new(), overrides, ignored);
 }
 
 static bool override_changes_runs(const char *override)
 {
-    const char *section, *key = key_of(override, &section);
-    return !key || settings_change_runs(section, key);
+    g_autoptr(Layers) layers = layers_of((const char *const[]){ override, NULL });
+    const Section *set = layers->sets->sections->len ? layers->sets->sections->pdata[0] : NULL;
+    return !set || settings_change_runs(set->kind, entry_at(set, 0)->key);
 }
 
 /* Returns the settings that affect the results of runs, each as "[section] key = value" or "--set key=value". */
@@ -61,10 +57,9 @@ static void add_missing(GString *out, unsigned *count, char mark, GPtrArray *the
     }
 }
 
-/* Frees both arrays. */
-static char *list_difference(GPtrArray *then, GPtrArray *now)
+char *settings_difference(const char *then, const char *set_then, const char *now, const char *set_now)
 {
-    g_autoptr(GPtrArray) old = then, new = now;
+    g_autoptr(GPtrArray) old = settings_of(then, set_then), new = settings_of(now, set_now);
     GString *out = g_string_new("");
     unsigned count = 0;
     add_missing(out, &count, '-', old, new);
@@ -72,17 +67,10 @@ static char *list_difference(GPtrArray *then, GPtrArray *now)
     return g_string_free(out, FALSE);
 }
 
-char *settings_difference(const char *then, const char *set_then, const char *now, const char *set_now)
-{
-    return list_difference(settings_of(then, set_then), settings_of(now, set_now));
-}
-
 bool settings_override_key(const char *const *overrides, const char *key)
 {
-    const char *section;
-    for (; overrides && *overrides; overrides++)
-        if (g_strcmp0(key_of(*overrides, &section), key) == 0 && strcmp(section, "scenario") == 0) return true;
-    return false;
+    g_autoptr(Layers) layers = layers_of(overrides);
+    return layer_gives(layers->sets, "scenario", key);
 }
 
 static char *goals_of(const char *scenario)

@@ -4,6 +4,7 @@
 #include <math.h>
 
 #include "core/error.h"
+#include "core/exhausted.h"
 #include "experiment/database/schema.h"
 #include "experiment/version.h"
 #include "experiment/workers/wire.h"
@@ -13,7 +14,6 @@ enum { FIND, FIND_RUN, ADD_RUN, ADD_METRIC, ADD_RESULT, STATEMENTS };
 enum { NAME_COLUMNS = 6 };
 
 struct TrialStore {
-    bool in_file;
     Writer writer; /* for a store in memory, it has only `db` */
     sqlite3_stmt *statements[STATEMENTS];
     GError *error; /* the first error of the database */
@@ -34,24 +34,16 @@ static const char *const statements[STATEMENTS] = {
                     "ON CONFLICT(run) DO UPDATE SET budget_events = ?2, budget_bytes = ?3, result = ?4"),
 };
 
-/* Returns false, and remembers the error, unless `code` is a success. */
-static bool succeeds(TrialStore *store, int code)
-{
-    if (code == SQLITE_OK)
-        return true;
-    if (!store->error)
-        database_fail(store->writer.db, store->in_file ? store->writer.path : "memory", &store->error);
-    return false;
-}
-
+/* The store remembers its first error. */
 static bool check(TrialStore *store)
 {
-    return sql_check(store->in_file ? store->writer.path : "memory", store->error ? NULL : &store->error);
+    return sql_check(store->writer.path ? store->writer.path : "memory", store->error ? NULL : &store->error);
 }
 
 static bool execute(TrialStore *store, const char *sql)
 {
-    return succeeds(store, sqlite3_exec(store->writer.db, sql, NULL, NULL, NULL));
+    g_assert(!store->error);
+    return database_exec(store->writer.db, store->writer.path ? store->writer.path : "memory", sql, &store->error);
 }
 
 static void insert(TrialStore *store, sqlite3_stmt *statement)
@@ -63,10 +55,11 @@ static void insert(TrialStore *store, sqlite3_stmt *statement)
 TrialStore *trial_store_open(const char *directory, GError **error)
 {
     TrialStore *store = g_new0(TrialStore, 1);
-    store->in_file = directory != NULL;
-    bool open =
-        directory ? writer_open(&store->writer, directory, &store->error) && writer_start(&store->writer, &store->error)
-                  : succeeds(store, sqlite3_open(":memory:", &store->writer.db));
+    if (!directory && sqlite3_open(":memory:", &store->writer.db) != SQLITE_OK)
+        memory_exhausted(0);
+
+    bool open = !directory ||
+                (writer_open(&store->writer, directory, &store->error) && writer_start(&store->writer, &store->error));
     open = open && execute(store, schema_trial_sql);
     for (int i = 0; open && i < STATEMENTS; i++) {
         store->statements[i] = sql_prepare(store->writer.db, statements[i]);
@@ -85,7 +78,7 @@ void trial_store_close(TrialStore *store)
 {
     for (int i = 0; i < STATEMENTS; i++)
         sqlite3_finalize(store->statements[i]);
-    if (store->in_file)
+    if (store->writer.path)
         writer_close(&store->writer);
     else
         sqlite3_close(store->writer.db);
@@ -187,7 +180,7 @@ void trial_store_save(TrialStore *store, const Trial *trial)
         return;
 
     int64_t run = run_save(store, trial);
-    if (trial->result && store->in_file)
+    if (trial->result && store->writer.path)
         metrics_save(store, run, trial->result->metrics);
     if (!store->error)
         result_save(store, run, trial);

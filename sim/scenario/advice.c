@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "scenario/cases.h"
-#include "scenario/partial.h"
+#include "scenario/layers.h"
 #include "scenario/place.h"
 
 bool edits_have_same_key(const Edit *one, const Edit *other)

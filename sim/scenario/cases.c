@@ -4,8 +4,8 @@
 #include <string.h>
 
 #include "core/suggest.h"
+#include "scenario/layers.h"
 #include "scenario/metrics.h"
-#include "scenario/partial.h"
 
 const Param case_params[] = { { "label", PARAM_TEXT, 0, "", 0, 0,
                                 "name of the case in tables, figures and reports; default: NAME", NULL },

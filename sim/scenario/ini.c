@@ -5,7 +5,6 @@
 
 #include "core/spelling.h"
 #include "core/text.h"
-#include "scenario/ini_line.h"
 #include "scenario/normalize.h"
 
 typedef struct {

@@ -81,3 +81,6 @@ bool ini_has_kind(const Ini *text, const char *kind);
 /* Converts the entries of a section to the form that params_fill() reads.  Relative paths start at `directory`.  Free
  * the result with keys_free(). */
 Keys *section_keys(const Section *section, Faults *faults, const char *directory);
+
+/* Returns the value of a line `key = value`, without its comment.  Free it. */
+char *ini_line_value(const char *line);

@@ -54,3 +54,9 @@ char *metric_expand(const Model *model, const char *name);
 
 /* Like suggest_from(), for a word that is none of the metrics in `names`.  Also searches their synonyms and labels. */
 char *metric_hint(const char *word, const GPtrArray *names);
+
+struct Layers;
+
+/* Returns the names of the metrics that some variant can have, judged by its sections and its protocol.  Without
+ * `layers`, returns all names.  Free the array. */
+GPtrArray *metrics_of_scenario(const struct Layers *layers);

@@ -8,10 +8,15 @@
 #include "core/warning.h"
 #include "model/route.h"
 #include "scenario/make.h"
-#include "scenario/model_check.h"
 #include "scenario/node_names.h"
 #include "scenario/nodes/places.h"
 #include "scenario/sets/sets.h"
+
+/* The view that a section of a communication model has of its scenario (model/model.h). */
+struct ModelCheck {
+    const Scenario *scenario;
+    const Keys *keys; /* of the section; NULL if nothing is reported */
+};
 
 const void *model_config(const ModelCheck *check, const char *section, const char *name)
 {

@@ -27,8 +27,7 @@ uint32_t scenario_parents(const Scenario *scenario)
     if (!key)
         return 1;
 
-    Subject overlay;
-    (void)subject_unnamed(scenario, "overlay", &overlay);
+    Subject overlay = subject_unnamed(scenario, "overlay");
     return setting_applies(&overlay, key) ? count_of(&scenario->overlay, key) : 1;
 }
 

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-#include "scenario/partial.h"
 
 #include <string.h>
 
 #include "model/model.h"
+#include "scenario/layers.h"
 
 /* Sections with a name OWNER.NAME, which cannot exist without their owner. */
 static const struct {

@@ -93,5 +93,8 @@ Plan *plan_parse_with(Faults *faults, const char *bytes, gsize length, const cha
                       GError **error);
 /* Reads the bytes that plan_read() parses, like file_read(). */
 bool plan_file_read(const char *path, char **bytes, gsize *length, GError **error);
+/* Returns the key `label` of a variant, or else its name.  Options, sections and JSON use Plan.variants. */
+const char *plan_variant_label(const Plan *plan, uint32_t variant);
+
 void plan_free(Plan *plan);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC(Plan, plan_free)

@@ -13,7 +13,6 @@
 #include "report/format/value.h"
 #include "report/judge/survivor_bias.h"
 #include "scenario/advice.h"
-#include "scenario/label.h"
 
 enum {
     MAX_PAIRS_NAMED = 4,

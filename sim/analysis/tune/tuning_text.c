@@ -18,7 +18,6 @@
 #include "report/stored/settings.h"
 #include "report/summary/blocks.h"
 #include "scenario/ini.h"
-#include "scenario/label.h"
 
 enum { MAX_ROWS = 30 }; /* of a large sweep, the table has the settings around the best */
 

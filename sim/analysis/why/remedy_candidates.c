@@ -105,8 +105,7 @@ static void add_restrictions(GArray *candidates, const Subject *protocol)
 /* Adds the keys of [protocol] or [overlay]. */
 static void add_section(GArray *candidates, const Scenario *scenario, const char *section)
 {
-    Subject subject;
-    (void)subject_unnamed(scenario, section, &subject);
+    Subject subject = subject_unnamed(scenario, section);
 
     const KeyFact *fact;
     for (const Param *param = subject.part->variant->params; param && param->type; param++)
@@ -150,8 +149,7 @@ static void add_capacities(GArray *candidates, const Scenario *scenario, const M
     for (uint32_t i = 0; i < column->count && bottleneck == BOTTLENECK_OTHER; i++)
         bottleneck = column->runs[i].mechanisms.bottleneck;
 
-    Subject network;
-    (void)subject_unnamed(scenario, "network", &network);
+    Subject network = subject_unnamed(scenario, "network");
     bool may_queue = column->shares[MISS_LATE] + column->shares[MISS_DROPPED] + column->shares[MISS_RUN_ENDED] > 0;
     for (size_t i = 0; i < G_N_ELEMENTS(lifts); i++) {
         bool is_suspect =
@@ -210,8 +208,7 @@ static Edit store_edit(const Scenario *scenario, const Param *store, const char 
 
 static void add_stores(GArray *candidates, const Scenario *scenario, const MissColumn *column)
 {
-    Subject protocol;
-    (void)subject_unnamed(scenario, "protocol", &protocol);
+    Subject protocol = subject_unnamed(scenario, "protocol");
     for (const Param *param = protocol.part->variant->params; param && param->type; param++) {
         g_autofree char *value = store_size_advise(scenario, param, largest_demand(column));
         if (value && key_is(param, KEY_CAPACITY) && setting_applies(&protocol, param))
@@ -225,8 +222,7 @@ static void add_connections(GArray *candidates, const Scenario *scenario, const 
     bool may_outlast =
         largest_demand(column).outage > 0 && column->shares[MISS_PARTITION] + column->shares[MISS_NO_PATH] > 0;
     bool is_realistic = part_has_trait(scenario, &scenario->protocol, TRAIT_REAL_ONE_CONNECTS);
-    Subject protocol;
-    (void)subject_unnamed(scenario, "protocol", &protocol);
+    Subject protocol = subject_unnamed(scenario, "protocol");
     if (!(column->shares[MISS_LOST] > 0) &&
         !(may_outlast && is_realistic && condition_holds(&protocol, "over = datagram")))
         return;
@@ -275,8 +271,7 @@ static void add_blamed(GArray *candidates, const GArray *causes)
 /* Lifts the capacities of [network] or [protocol].  Stores get only the size that they need, from add_stores(). */
 static void add_limits(GArray *candidates, const Scenario *scenario, const char *section)
 {
-    Subject subject;
-    (void)subject_unnamed(scenario, section, &subject);
+    Subject subject = subject_unnamed(scenario, section);
 
     const Param *const tables[] = { subject.params, subject.part ? subject.part->variant->params : NULL };
     for (size_t t = 0; t < G_N_ELEMENTS(tables); t++)
@@ -351,8 +346,7 @@ bool remedy_faster_timers(const Scenario *scenario, const MissColumn *column, Re
 
 guint remedy_longer_stores(const Scenario *scenario, const MissColumn *column, RemedyCandidate pair[2])
 {
-    Subject protocol;
-    (void)subject_unnamed(scenario, "protocol", &protocol);
+    Subject protocol = subject_unnamed(scenario, "protocol");
 
     guint count = 0;
     for (const Param *param = protocol.part->variant->params; param && param->type && count < 2; param++) {
@@ -377,8 +371,7 @@ static const Param *key_with(const Subject *protocol, KeyFactKind fact)
 guint remedy_end_of_stream(const Scenario *scenario, const MissColumn *column, RemedyCandidate pair[2])
 {
     static const KeyFactKind needed[] = { KEY_REPAIRS, KEY_RECOVERS_LAST };
-    Subject protocol;
-    (void)subject_unnamed(scenario, "protocol", &protocol);
+    Subject protocol = subject_unnamed(scenario, "protocol");
     const Param *recovers = key_with(&protocol, KEY_RECOVERS);
     if (miss_column_main_kind(column) != MISS_LOST || !recovers || !is_set(&protocol, recovers->name))
         return 0;

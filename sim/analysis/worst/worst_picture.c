@@ -8,7 +8,6 @@
 #include "analysis/worst/worst_text.h"
 #include "figure/spread/spread.h"
 #include "scenario/groups.h"
-#include "scenario/label.h"
 
 /* If members come and go, few deliveries may only mean few subscribers. */
 static bool is_worse(const RunResult *result, const PublicationRow *a, const PublicationRow *b)

@@ -9,7 +9,6 @@
 #include "report/format/layout.h"
 #include "report/format/value.h"
 #include "report/stored/headline.h"
-#include "scenario/label.h"
 #include "scenario/node_names.h"
 
 static void add_node(GString *text, const Worst *worst, NodeId node)

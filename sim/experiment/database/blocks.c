@@ -245,11 +245,6 @@ void blocks_bind(sqlite3_stmt *statement, int position, const Cell *cell)
 
 typedef enum { PUT, DAMAGED, REFUSED } PutResult;
 
-static PutResult execute(sqlite3_stmt *statement)
-{
-    return sql_execute(statement) ? PUT : REFUSED;
-}
-
 /* Assigns layout->id, inserts one row into the table `layout` per row of the block (its place), and caches a copy. */
 static PutResult add_layout(Blocks *blocks, BlockLayout *layout)
 {
@@ -270,7 +265,7 @@ static PutResult add_layout(Blocks *blocks, BlockLayout *layout)
         for (int c = 0; c < columns; c++, at++)
             if (*at != NO_CELL)
                 sqlite3_bind_int(insert, 4 + c, *at);
-        if (execute(insert) != PUT)
+        if (!sql_execute(insert))
             return REFUSED;
     }
 
@@ -320,7 +315,7 @@ static PutResult put_block(Blocks *blocks, int64_t run, const guint8 **at, const
     for (int unused = count; unused < table->bound; unused++)
         sqlite3_bind_null(table->insert, 3 + unused);
     table->bound = count;
-    return execute(table->insert);
+    return sql_execute(table->insert) ? PUT : REFUSED;
 }
 
 bool blocks_put(Blocks *blocks, int64_t run, const GByteArray *bytes, const char *path, GError **error)

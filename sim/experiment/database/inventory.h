@@ -43,3 +43,6 @@ char *inventory_runs_outside(sqlite3 *db, uint32_t first, uint32_t last, const c
 /* Returns a sentence about the failed runs that are not hidden, and one about missing runs, if there are any.  Free them
  * with g_strfreev(). */
 char **inventory_notes(sqlite3 *db);
+
+/* Returns a sentence for each other version that has computed runs.  Free them with g_strfreev(). */
+char **history_notes(sqlite3 *db);

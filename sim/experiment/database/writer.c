@@ -18,7 +18,7 @@ enum {
 };
 
 /* On these file systems a reader can be on another machine, and then does not see the shared memory of the log. */
-static bool is_on_network(int directory)
+static bool is_on_network(const char *file)
 {
     static const uint32_t types[] = {
         0x6969 /* NFS */,
@@ -34,25 +34,18 @@ static bool is_on_network(int directory)
         0x65735546 /* FUSE, such as sshfs */,
     };
 
-    struct statfs about;
-    if (directory < 0 || fstatfs(directory, &about) != 0)
+    g_autofree char *parent = g_path_get_dirname(file);
+    int directory = open(parent, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+    if (directory < 0)
         return false;
-    for (size_t i = 0; i < G_N_ELEMENTS(types); i++)
+
+    struct statfs about;
+    bool is_known = fstatfs(directory, &about) == 0;
+    close(directory);
+    for (size_t i = 0; is_known && i < G_N_ELEMENTS(types); i++)
         if ((uint32_t)about.f_type == types[i])
             return true;
     return false;
-}
-
-static bool target_is_on_network(const char *path)
-{
-    g_autofree char *target = database_target(path);
-    g_autofree char *parent = g_path_get_dirname(target);
-    int directory = open(parent, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-    bool is_remote = is_on_network(directory);
-
-    if (directory >= 0)
-        close(directory);
-    return is_remote;
 }
 
 /* A reader of a read-only results.db can leave read-only files next to it.  Gives them the mode of results.db. */
@@ -111,7 +104,8 @@ bool writer_open(Writer *writer, const char *directory, GError **error)
     if (!database_is_file(writer->path, error))
         return false;
 
-    writer->alone = is_on_network(writer->lock.directory) || target_is_on_network(writer->path);
+    g_autofree char *target = database_target(writer->path);
+    writer->alone = is_on_network(writer->path) || is_on_network(target);
     repair_permissions(writer->path);
     return connect_to_file(writer, error);
 }

@@ -35,11 +35,8 @@ static bool make_directory(const char *path, GError **error)
 
 static void remove_copy(const Archive *archive)
 {
-    static const char *const endings[] = { "", "-journal", "-wal" };
-    for (size_t i = 0; i < G_N_ELEMENTS(endings); i++) {
-        g_autofree char *path = g_strconcat(archive->copy, endings[i], NULL);
-        (void)g_unlink(path);
-    }
+    (void)g_unlink(archive->copy);
+    (void)database_remove_logs(archive->copy, NULL);
 }
 
 /* The copy of a database in WAL mode has that mode too, in which a read-only directory cannot be read. */

@@ -9,7 +9,6 @@
 #include "experiment/update/archive.h"
 #include "experiment/update/reusable.h"
 #include "experiment/update/text_inputs.h"
-#include "scenario/replications.h"
 
 typedef struct {
     char *directory;   /* in earlier/; NULL for the present results */
@@ -166,13 +165,6 @@ void run_sources_clear(RunSources *sources)
 {
     g_clear_pointer(&sources->list, g_ptr_array_unref);
     g_clear_pointer(&sources->obstacle, g_free);
-}
-
-char *run_sources_count_text(const RunSources *sources, const Plan *plan)
-{
-    return g_strdup_printf("%" G_GUINT64_FORMAT " of %s%" G_GUINT64_FORMAT " runs", sources->needed,
-                           isnan(plan->precision) && !replications_are_auto(plan) ? "" : "at most ",
-                           numbering_groups(plan) * numbering_replications(plan));
 }
 
 /* ---- copying ---- */

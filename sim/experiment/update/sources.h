@@ -20,9 +20,6 @@ G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(RunSources, run_sources_clear)
 /* True if a copy has a run that the plan asks for, and that the present results lack. */
 bool run_sources_need_copies(const Writer *writer, const Plan *plan);
 
-/* Returns a text such as "40 of 80 runs".  Free it. */
-char *run_sources_count_text(const RunSources *sources, const Plan *plan);
-
 /* Copies the runs into `db`, which has empty tables and no open transaction; `path` names it in errors.  `present` is a
  * file with the content of the present results. */
 bool run_sources_copy(const RunSources *sources, const Plan *plan, const char *present, sqlite3 *db, const char *path,

@@ -241,8 +241,7 @@ static bool compare_with(const char *directory, const Writer *writer, const Plan
         return false;
 
     /* If the user has deleted the copy, a later one can have taken its number. */
-    g_autofree char *version = database_version(then);
-    if (g_strcmp0(version, BANYAN_VERSION) == 0)
+    if (meta_has_value(then, "version", BANYAN_VERSION))
         return false;
 
     g_auto(Comparison) comparison = comparison_new(plan, then, writer->db);

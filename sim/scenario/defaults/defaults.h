@@ -18,3 +18,7 @@ char *scenario_supplied_text(const Scenario *scenario);
 
 /* Returns the values of a plan as JSON, {VARIANT: {POINT: {SECTION: {KEY: VALUE}}}}; NULL if it has none.  Free it. */
 char *plan_supplied_json(const Plan *plan);
+
+/* True if the first try of drain = auto has its length from the rule of 100 uploads.  Only such a try may be too long
+ * (world/observe/drain/first_try.h). */
+bool first_try_counts_uploads(const Scenario *scenario);

@@ -27,7 +27,7 @@ Setting subject_setting(const Subject *subject, const char *key)
     return found;
 }
 
-bool subject_unnamed(const Scenario *scenario, const char *section, Subject *subject)
+Subject subject_unnamed(const Scenario *scenario, const char *section)
 {
     const struct {
         const char *name;
@@ -42,13 +42,10 @@ bool subject_unnamed(const Scenario *scenario, const char *section, Subject *sub
         { "protocol", &scenario->protocol, protocol_params, &scenario->protocol_settings },
     };
 
-    for (size_t i = 0; i < G_N_ELEMENTS(all); i++) {
-        if (strcmp(all[i].name, section) != 0)
-            continue;
-        *subject = (Subject){ scenario, NULL, all[i].part, all[i].params, all[i].config };
-        return true;
-    }
-    return false;
+    for (size_t i = 0; i < G_N_ELEMENTS(all); i++)
+        if (strcmp(all[i].name, section) == 0)
+            return (Subject){ scenario, NULL, all[i].part, all[i].params, all[i].config };
+    return (Subject){ .scenario = scenario };
 }
 
 static bool is_random(Setting setting)
@@ -249,8 +246,8 @@ const GPtrArray *scenario_parts_of(const Scenario *scenario, const SectionKind *
 /* Evaluates a term SECTION.KEY: true if any section of that type, or any configuration of the protocol, passes. */
 static bool any_section_meets(const Scenario *scenario, const char *section, const char *key, const char *test)
 {
-    Subject subject = { .scenario = scenario };
-    if (subject_unnamed(scenario, section, &subject) && subject.part != &scenario->protocol)
+    Subject subject = subject_unnamed(scenario, section);
+    if (subject.params && subject.part != &scenario->protocol)
         return key_meets(&subject, key, test);
 
     if (subject.part) {
@@ -313,9 +310,9 @@ bool part_has_trait(const Scenario *scenario, const Part *part, Trait trait)
 {
     Subject subject = { .scenario = scenario, .part = part };
     if (part->variant == scenario->protocol.variant) /* also the configuration of a node set */
-        subject_unnamed(scenario, "protocol", &subject);
+        subject = subject_unnamed(scenario, "protocol");
     if (part == &scenario->overlay || part == &scenario->mesh)
-        subject_unnamed(scenario, "overlay", &subject);
+        subject = subject_unnamed(scenario, "overlay");
     subject.part = part;
 
     const KindTrait *row;

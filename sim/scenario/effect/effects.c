@@ -169,9 +169,8 @@ static char *late_start_reason(const Subject *subject, Setting at)
 /* Says why a key of the protocol has no effect on the nodes that take it from the set `giver` (-1: from [protocol]). */
 static char *protocol_key_idle_reason(const Scenario *scenario, const Param *param, int giver, Finding *line)
 {
-    Subject subject;
     char *why = NULL;
-    (void)subject_unnamed(scenario, "protocol", &subject);
+    Subject subject = subject_unnamed(scenario, "protocol");
     for (guint i = 0; (subject.part = scenario_protocol_part(scenario, i)); i++) {
         if (scenario_set_of_key(scenario, i, param) != giver)
             continue;
@@ -316,7 +315,7 @@ static Subject subject_of(const Scenario *scenario, const Section *section, guin
     else if (section_borrows(section->type))
         subject.config = &scenario->sets->list[index];
     else
-        (void)subject_unnamed(scenario, section->kind, &subject);
+        subject = subject_unnamed(scenario, section->kind);
 
     subject.params = section->type->params;
     subject.section = section;

@@ -58,8 +58,9 @@ bool part_has_trait(const Scenario *scenario, const Part *part, Trait trait);
 bool protocol_has_trait(const Scenario *scenario, Trait trait);
 bool protocol_has_trait_everywhere(const Scenario *scenario, Trait trait);
 
-/* Describes a section of the type `section`, such as "network", that has no name.  False if there is no such type. */
-bool subject_unnamed(const Scenario *scenario, const char *section, Subject *subject);
+/* Describes a section of the type `section`, such as "network", that has no name.  For any other type, the result has
+ * only the scenario. */
+Subject subject_unnamed(const Scenario *scenario, const char *section);
 
 /* facts.c: true for a built-in failure with `keep-state = yes`. */
 bool failure_keeps_state(const Part *failure);
@@ -69,3 +70,6 @@ bool fact_test(const Subject *subject, const char *phrase, bool *holds);
 
 /* facts.c: returns the phrases that a condition of a key in this table may use.  Free the array. */
 GPtrArray *fact_phrases(const Param *params);
+
+/* Returns a text such as "flood, plumtree, or gossip with mode = push".  Free it. */
+char *protocols_with_trait(Trait trait);

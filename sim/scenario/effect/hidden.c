@@ -34,8 +34,7 @@ static bool needs_settling(const Scenario *scenario, const Ini *setting)
     if (!scenario->settle_obstacle || ini_entry(setting, "scenario", NULL, "settle"))
         return false;
 
-    Subject subject;
-    (void)subject_unnamed(scenario, "scenario", &subject);
+    Subject subject = subject_unnamed(scenario, "scenario");
     return setting_applies(&subject, subject_setting(&subject, "settle").param) && forms_structure(scenario) &&
            publishes_early(scenario);
 }

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-#include "scenario/effect/protocol_list.h"
 
 #include "core/declared.h"
 #include "registry.h"
+#include "scenario/effect/effects.h"
 
 char *protocols_with_trait(Trait trait)
 {

@@ -26,8 +26,7 @@ static SimTime real_memory(const Subject *protocol, const Param *param)
 
 SimTime store_memory(const Scenario *scenario)
 {
-    Subject protocol;
-    (void)subject_unnamed(scenario, "protocol", &protocol);
+    Subject protocol = subject_unnamed(scenario, "protocol");
     for (const Param *param = protocol.part->variant->params; param && param->type; param++) {
         if (!key_is(param, KEY_FORGETS))
             continue;
@@ -117,8 +116,7 @@ char *store_size_advise(const Scenario *scenario, const Param *store, StoreDeman
     if (!is_duration && store->type != PARAM_COUNT)
         return NULL;
 
-    Subject protocol;
-    (void)subject_unnamed(scenario, "protocol", &protocol);
+    Subject protocol = subject_unnamed(scenario, "protocol");
     const Part *other;
     for (guint i = 1; (other = scenario_protocol_part(scenario, i)); i++)
         if (store_size_of(other, store) < store_size_of(protocol.part, store))

@@ -21,8 +21,7 @@ bool heartbeat_timers_find(const Scenario *scenario, HeartbeatTimers *timers)
     if (!kind || (registry_is_added(kind) && !scenario_protocol(scenario)->detects))
         return false;
 
-    Subject protocol;
-    (void)subject_unnamed(scenario, "protocol", &protocol);
+    Subject protocol = subject_unnamed(scenario, "protocol");
     *timers = (HeartbeatTimers){ timer_duration(&protocol, HEARTBEAT_KEY), timer_duration(&protocol, TIMEOUT_KEY) };
     return timers->heartbeat > 0 && timers->timeout > 0;
 }
@@ -30,8 +29,8 @@ bool heartbeat_timers_find(const Scenario *scenario, HeartbeatTimers *timers)
 /* Sums the means of the timers that detect failures, or have this fact. */
 static double sum_timers(const Scenario *scenario, const char *section, KeyFactKind fact)
 {
-    Subject subject;
-    if (!subject_unnamed(scenario, section, &subject) || !subject.part->variant)
+    Subject subject = subject_unnamed(scenario, section);
+    if ( !subject.part->variant)
         return 0;
 
     double sum = 0;
@@ -56,8 +55,7 @@ SimTime timers_reaction_time(const Scenario *scenario)
 
 SimTime timers_connection_timeout(const Scenario *scenario)
 {
-    Subject protocol;
-    (void)subject_unnamed(scenario, "protocol", &protocol);
+    Subject protocol = subject_unnamed(scenario, "protocol");
 
     SimTime timeout = scenario->network.connection_timeout;
     const RealTimeout *row;

@@ -49,8 +49,8 @@ static const Scenario *scenario_of(const VariationBuilder *builder, uint32_t var
 static const void *field_of(const Scenario *scenario, const Key *key)
 {
     const Section *section = key->section;
-    Subject subject = { .scenario = scenario };
-    if (subject_unnamed(scenario, section->kind, &subject))
+    Subject subject = subject_unnamed(scenario, section->kind);
+    if (subject.params)
         return subject_setting(&subject, key->name).field;
 
     const GPtrArray *parts = scenario_parts_of(scenario, section->type);

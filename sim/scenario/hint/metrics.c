@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Finds the metrics that a wrong name may mean. */
-#include "scenario/hint/metrics.h"
 
 #include <math.h>
 #include <string.h>

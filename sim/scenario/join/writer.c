@@ -3,7 +3,6 @@
 #include <string.h>
 
 #include "core/param_text.h"
-#include "scenario/ini_line.h"
 #include "scenario/join/join_private.h"
 
 void join_write_line(Join *join, const char *line)

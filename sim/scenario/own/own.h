@@ -65,3 +65,9 @@ void fits_guarantees(const Making *making);
 
 /* Warns if the file names a guarantee or a property of the shape that no run measures. */
 void recorded_check_named(const Plan *plan, Faults *faults);
+
+/* [record] switches these measurements on by the size of the scenario. */
+bool stretch_is_recorded(const Scenario *scenario);
+
+/* Also false if the network has no physical links. */
+bool stress_is_recorded(const Scenario *scenario);

@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Checks uses of the metrics that [record] must enable, such as guarantees and the shape of the overlay. */
-#include "scenario/own/recorded.h"
 
 #include <string.h>
 

@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The sections of a report, in their order.  The document leaves out those that stay empty. */
-#include "experiment/database/history.h"
 #include "experiment/database/inventory.h"
 #include "report/answer/answer.h"
 #include "report/answer/quote.h"

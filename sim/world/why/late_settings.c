@@ -32,8 +32,7 @@ static char *duration_scaled(const Param *param, const void *field, double facto
 static void durations_add(const Scenario *scenario, const char *section, KeyFactKind fact, double factor,
                           GArray *suspects)
 {
-    Subject subject;
-    (void)subject_unnamed(scenario, section, &subject);
+    Subject subject = subject_unnamed(scenario, section);
     const Param *const tables[] = { subject.part->variant->params, subject.params };
 
     for (size_t t = 0; t < G_N_ELEMENTS(tables); t++)
@@ -82,8 +81,7 @@ void late_durations_add(const Scenario *scenario, GArray *suspects)
 /* These are the assumptions in [protocol] that apply only to some transports. */
 void late_transport_add(const Scenario *scenario, GArray *suspects)
 {
-    Subject subject;
-    (void)subject_unnamed(scenario, "protocol", &subject);
+    Subject subject = subject_unnamed(scenario, "protocol");
 
     for (const Param *param = subject.params; param->type; param++) {
         bool is_setting = param->type == PARAM_CHOICE && key_is(param, KEY_ASSUMPTION) && key_condition(param, 0);
@@ -117,8 +115,7 @@ static Edited *written_new(const Ablation *ablation)
 void late_written_add(const Ablation *ablation, const char *kind, GArray *suspects)
 {
     g_autoptr(Edited) written = written_new(ablation);
-    Subject subject;
-    (void)subject_unnamed(ablation->scenario, kind, &subject);
+    Subject subject = subject_unnamed(ablation->scenario, kind);
 
     for (guint i = 0; i < written->setting->sections->len; i++) {
         const Section *section = written->setting->sections->pdata[i];

@@ -28,8 +28,7 @@ static double value_of(const Param *param, const void *field)
 static GArray *candidates_of(const Ablation *ablation, double factor)
 {
     GArray *candidates = g_array_new(FALSE, FALSE, sizeof(LowParameter));
-    Subject subject;
-    (void)subject_unnamed(ablation->scenario, "protocol", &subject);
+    Subject subject = subject_unnamed(ablation->scenario, "protocol");
 
     for (const Param *param = subject.part->variant->params; param && param->type; param++) {
         if (key_is(param, KEY_CAPACITY) || key_is(param, KEY_NEVER_VARIED) || key_is(param, KEY_NODE) ||

@@ -16,8 +16,7 @@ static bool has_passing_failure(const Subject *subject)
 
 bool restoring_remedy(const Scenario *scenario, Edit *remedy)
 {
-    Subject protocol;
-    (void)subject_unnamed(scenario, "protocol", &protocol);
+    Subject protocol = subject_unnamed(scenario, "protocol");
     if (!has_passing_failure(&protocol))
         return false;
 

@@ -6,7 +6,7 @@
 #include "core/defaults.h"
 #include "protocol/gossipsub/extension.h"
 #include "registry/plugins.h"
-#include "scenario/defaults/first_try.h"
+#include "scenario/defaults/defaults.h"
 #include "scenario/effect/effects.h"
 #include "scenario/sets/sets.h"
 #include "world/availability.h"

@@ -42,8 +42,7 @@ static double slowest_of(const Subject *subject, const Param *params, const void
 /* Sets of nodes can have their own timers. */
 static double slowest_of_protocol(const Scenario *scenario, IsTimer *is_timer)
 {
-    Subject subject;
-    (void)subject_unnamed(scenario, "protocol", &subject);
+    Subject subject = subject_unnamed(scenario, "protocol");
 
     double slowest = 0;
     for (guint i = 0; (subject.part = scenario_protocol_part(scenario, i)); i++)
@@ -53,8 +52,7 @@ static double slowest_of_protocol(const Scenario *scenario, IsTimer *is_timer)
 
 static double slowest_of_overlay(const Scenario *scenario)
 {
-    Subject subject;
-    (void)subject_unnamed(scenario, "overlay", &subject);
+    Subject subject = subject_unnamed(scenario, "overlay");
     return fmax(slowest_of(&subject, subject.params, subject.config, is_wait_or_period),
                 slowest_of(&subject, subject.part->variant->params, subject.part->config, is_wait_or_period));
 }
