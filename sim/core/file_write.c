@@ -11,6 +11,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "core/excerpt.h"
 #include "core/path.h"
 
 typedef struct {
@@ -34,11 +35,9 @@ SimError file_error_code(int cause)
 char *file_derived_path(const char *directory, const char *prefix, const char *stem, const char *suffix)
 {
     size_t added = strlen(prefix) + strlen(suffix) + strlen(".XXXXXX"); /* GLib's unfinished file has this ending */
-    size_t length = MIN(strlen(stem), NAME_MAX - MIN(added, NAME_MAX));
-    while (length && (stem[length] & 0xc0) == 0x80) /* within a character of UTF-8 */
-        length--;
+    size_t room = NAME_MAX - MIN(added, NAME_MAX);
 
-    g_autofree char *name = g_strdup_printf("%s%.*s%s", prefix, (int)length, stem, suffix);
+    g_autofree char *name = g_strdup_printf("%s%.*s%s", prefix, EXCERPT(stem, room), suffix);
     return g_build_filename(directory, name, NULL);
 }
 

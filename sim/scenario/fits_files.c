@@ -63,14 +63,11 @@ static uint32_t *places_match(const Scenario *scenario, NameSample *unmatched)
 
 static char *places_text(const Scenario *scenario)
 {
-    const Network *network = scenario_network(scenario);
     g_autoptr(GString) first = g_string_new(NULL);
     NameSample shown = { first, 0 };
-    for (uint32_t p = 0; network->place_name && p < network->places(scenario->latency.config); p++) {
-        const char *name = network->place_name(scenario->latency.config, p);
-        if (name && *name)
-            name_sample_add(&shown, name);
-    }
+    for (uint32_t p = 0; p < network_place_count(scenario); p++)
+        if (network_place_name(scenario, p))
+            name_sample_add(&shown, network_place_name(scenario, p));
     return shown.count ? g_strconcat("the places are called ", first->str, NULL) : g_strdup("the places have no names");
 }
 
@@ -98,10 +95,8 @@ static char *column_of_nodes(const Scenario *scenario, const char *path)
 static char *naming_remedy(const Scenario *scenario)
 {
     const Variant *kind = scenario->latency.variant;
-    const Param *file = params_find(kind->params, "file");
-    const char *path = NULL;
-    if (file && file->type == PARAM_FILE && params_find(kind->params, "name"))
-        path = G_STRUCT_MEMBER(char *, scenario->latency.config, file->offset);
+    char *const *file = part_field(&scenario->latency, "file", PARAM_FILE);
+    const char *path = file && params_find(kind->params, "name") ? *file : NULL;
 
     g_autofree char *title = path ? column_of_nodes(scenario, path) : NULL;
     if (!title)
@@ -147,11 +142,9 @@ static void place_by_name(const Making *making, const Keys *keys)
 static void note_places(const Making *making, const char *path, const void *names, uint32_t nodes)
 {
     const Scenario *scenario = making->scenario;
-    const Network *network = scenario_network(scenario);
-    const char *name = network->place_name ? network->place_name(scenario->latency.config, 0) : NULL;
     bool in_order = scenario->network.placement == PLACEMENT_IN_ORDER;
     const void *once = in_order ? (const void *)path : names;
-    if (!name || !*name || !parts_first(making->parts, scenario->latency.config, once))
+    if (!network_place_name(scenario, 0) || !parts_first(making->parts, scenario->latency.config, once))
         return;
 
     g_autoptr(GString) first = g_string_new(NULL);

@@ -37,6 +37,13 @@ void fits_sockets(const Making *making)
     const Scenario *scenario = making->scenario;
     if (scenario->settings.run_on != RUN_ON_SOCKETS) return;
     const Keys *network = making_keys(making, "network", NULL), *protocol = making_keys(making, "protocol", NULL);
+    const Keys *record = making_keys(making, "record", NULL);
+    const Protocol *kind = scenario_protocol(scenario);         /* NULL after an error in [protocol] */
+    if (scenario->record.guarantees)
+        refuse(making, record, "guarantees", "guarantees");
+    if (kind && kind->repeats)
+        keys_conflict(making_keys(making, "scenario", NULL), "run-on", protocol, "kind",
+                      "run-on = sockets does not support a protocol that forgets what it has seen; use run-on = simulator");
     refuse_key(making, network, "upload", "unlimited", "bandwidth");
     refuse_key(making, network, "download", "unlimited", "bandwidth");
     refuse_key(making, network, "site-upload", "unlimited", "bandwidth");
@@ -50,18 +57,17 @@ void fits_sockets(const Making *making)
     refuse_key(making, protocol, "over", "datagram",
                connections ? "simulated connections with their queues and windows" : "communication models");
     refuse_key(making, protocol, "synchronous", "no", "synchronous rounds");
-    const Protocol *kind = scenario_protocol(scenario);         /* NULL after an error in [protocol] */
     if (kind && kind->publishes) refuse(making, protocol, "kind", "protocols that create publications");
     if (protocol && g_strcmp0(keys_value(protocol, "clock"), "synchronous") == 0)
         refuse(making, protocol, "clock", "synchronous rounds");
-    refuse_key(making, making_keys(making, "record", NULL), "trace", "off", "a trace");
-    if (scenario->record.nodes) refuse(making, making_keys(making, "record", NULL), "nodes", "results per node");
+    refuse_key(making, record, "trace", "off", "a trace");
+    if (scenario->record.nodes) refuse(making, record, "nodes", "results per node");
     if (scenario->record.shape)
-        refuse(making, making_keys(making, "record", NULL), "shape", "measuring the shape of the overlay");
+        refuse(making, record, "shape", "measuring the shape of the overlay");
     if (scenario->record.messages)
-        refuse(making, making_keys(making, "record", NULL), "messages", "counts by message kind");
+        refuse(making, record, "messages", "counts by message kind");
     if (scenario->record.sequence == RECORD_ALWAYS)
-        keys_note(making_keys(making, "record", NULL), "sequence",
+        keys_note(record, "sequence",
                   "has no effect with run-on = sockets; use run-on = simulator for a sequence chart");
     if (scenario->sets)
         keys_fault(making_keys(making, "nodes", scenario->sets->list[0].name), NULL,

@@ -6,6 +6,7 @@
 
 #include "core/error.h"
 #include "scenario/node_names.h"
+#include "scenario/nodes/places.h"
 #include "scenario/nodes/rows.h"
 
 bool scenario_limits_sites(const Scenario *scenario)
@@ -30,14 +31,9 @@ char *site_name_new(const Scenario *scenario, uint32_t site, uint32_t place)
     if (scenario->sites->kind == SITES_COLUMN)
         return g_strdup(scenario->rows->site_names->pdata[site]);
 
-    const Network *network = scenario_network(scenario);
-    const char *name = site_set_name(scenario, site);
-    uint32_t number = site;
-    if (scenario->sites->kind == SITES_PLACES) {
-        number = place;
-        name = network->place_name ? network->place_name(scenario->latency.config, place) : NULL;
-    }
-    return name && *name ? g_strdup(name) : g_strdup_printf("%u", number);
+    bool is_place = scenario->sites->kind == SITES_PLACES;
+    const char *name = is_place ? network_place_name(scenario, place) : site_set_name(scenario, site);
+    return name ? g_strdup(name) : g_strdup_printf("%u", is_place ? place : site);
 }
 
 static void assign_column(const NodeRows *rows, SiteAssignment *assignment)

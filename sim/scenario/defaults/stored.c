@@ -3,6 +3,7 @@
 
 #include "core/defaults.h"
 #include "core/table/json.h"
+#include "scenario/defaults/defaults.h"
 #include "scenario/defaults/supply.h"
 #include "scenario/layers.h"
 
@@ -174,6 +175,32 @@ void stored_values_add(StoredRow row, Ini *setting)
 }
 
 /* ---- writing ---- */
+
+/* Returns a member that is an object, and adds it if it is missing. */
+static JsonObject *object_at(JsonObject *parent, const char *name)
+{
+    if (!json_object_has_member(parent, name))
+        json_object_set_object_member(parent, name, json_object_new());
+    return json_object_get_object_member(parent, name);
+}
+
+char *plan_supplied_json(const Plan *plan)
+{
+    g_autoptr(JsonObject) all = json_object_new();
+    for (uint32_t s = 0; plan->scenarios[s]; s++) {
+        const GArray *supplied = plan->scenarios[s]->supplied;
+        for (guint i = 0; supplied && i < supplied->len; i++) {
+            const Supplied *one = &g_array_index(supplied, Supplied, i);
+            g_autofree char *title = g_strjoin(" ", one->section, one->name, NULL);
+            JsonObject *variant = object_at(all, plan->variants[s / plan->point_count]);
+            JsonObject *point = object_at(variant, plan->points[s % plan->point_count].json);
+            json_object_set_string_member(object_at(point, title), one->param->name, one->value);
+        }
+    }
+
+    g_autoptr(JsonNode) root = json_node_init_object(json_node_alloc(), all);
+    return json_object_get_size(all) ? json_to_string(root, FALSE) : NULL;
+}
 
 /* Names the table of a key: "protocol tree" for that of a kind, "protocol" for that of all kinds.  Free the name. */
 static char *table_name(const Section *section, const Param *param)

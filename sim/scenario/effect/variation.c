@@ -398,16 +398,6 @@ static void build_scenario(VariationBuilder *builder, const Proposal *proposal)
         variation->obstacle = g_steal_pointer(&problem);
 }
 
-/* Returns the merged sections of a variant, with those that are absent but whose defaults apply. */
-static Ini *setting_of(const Plan *plan, uint32_t variant, uint32_t point)
-{
-    g_autoptr(Faults) faults = faults_new("");
-    Ini *setting = layers_merge(plan->layers, variant, plan->points[point].values, faults);
-
-    (void)ini_add_implied(setting);
-    return setting;
-}
-
 Variations *variations_new(const Plan *plan, uint32_t point, GError **error)
 {
     g_autoptr(Variations) all = g_new(Variations, 1);
@@ -415,10 +405,12 @@ Variations *variations_new(const Plan *plan, uint32_t point, GError **error)
     g_autoptr(GPtrArray) settings = g_ptr_array_new_with_free_func((GDestroyNotify)ini_free);
     g_autoptr(GHashTable) known = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
     g_autoptr(GArray) proposals = g_array_new(FALSE, FALSE, sizeof(Proposal));
+    g_autoptr(Faults) ignored = faults_new("");
     VariationBuilder builder = { all, point, settings, known, proposals };
 
     for (uint32_t v = 0; v < plan->variant_count; v++) {
-        g_ptr_array_add(settings, setting_of(plan, v, point));
+        g_ptr_array_add(settings, layers_merge(plan->layers, v, plan->points[point].values, ignored));
+        (void)ini_add_implied(settings->pdata[v]);
         propose_all(&builder, v);
         if (proposals->len > VARIATIONS_MOST) {
             error_set(error, SIM_ERROR_SCENARIO,

@@ -26,10 +26,7 @@ static const Param *find_param(const Draft *draft, const KeyPath *path)
 {
     for (guint v = 0; v < draft->settings->len; v++) {
         const Section *section = ini_section(draft->settings->pdata[v], path->type, path->name);
-        if (!section)
-            continue;
-
-        const Param *param = section_param(section, path->key);
+        const Param *param = section ? section_param(section, path->key) : NULL;
         if (param)
             return param;
     }
@@ -40,10 +37,7 @@ static bool variant_accepts(const Draft *draft, Ini *setting, const KeyPath *pat
 {
     const Section *section = ini_section(setting, path->type, path->name);
     const Entry *entry = section ? section_entry(section, path->key) : NULL;
-    if (!entry || entry->layer != LAYER_SET)
-        return false;
-
-    if (!section_param(section, path->key))
+    if (!entry || entry->layer != LAYER_SET || !section_param(section, path->key))
         return false;
 
     g_autoptr(Faults) faults = faults_new("");
@@ -68,11 +62,7 @@ typedef struct {
 static bool kind_of_file_has(const Draft *draft, const KeyPath *path)
 {
     const Section *section = ini_section(draft->layers->file, path->type, path->name);
-    if (!section)
-        return false;
-
-    Vocabulary words = section_vocabulary(section);
-    return words.variant && vocabulary_find(&words, path->key);
+    return section && section_vocabulary(section).variant && section_param(section, path->key);
 }
 
 static KeyType type_at(const Draft *draft, const KeyPath *path, const char *value)

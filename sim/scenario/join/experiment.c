@@ -95,13 +95,7 @@ static void write_answers(Join *join, const GArray *lines)
 
 static bool is_overridden(const Join *join, const char *key)
 {
-    const GPtrArray *sets = join->files[0].layers->sets->sections;
-    for (guint i = 0; i < sets->len; i++) {
-        const Section *set = sets->pdata[i];
-        if (set->type->params == settings_params && section_entry(set, key))
-            return true;
-    }
-    return false;
+    return layer_gives(join->files[0].layers->sets, "scenario", key);
 }
 
 static bool has_precision(const Join *join)

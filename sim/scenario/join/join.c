@@ -97,12 +97,11 @@ static void refuse_equal_name(const JoinVariant *variant, const JoinVariant *ear
 static JoinVariant variant_new(const JoinFile *file, uint32_t index)
 {
     const char *name = file->layers->variants[index];
-    JoinVariant variant = { .file = file,
+    return (JoinVariant){ .file = file,
                             .own = ini_section(file->layers->file, section_kind("variant"), name),
                             .name =
                                 file->has_variants ? g_strconcat(file->name, "-", name, NULL) : g_strdup(file->name),
                             .setting = layers_merge_written(file->layers, index, file->notes) };
-    return variant;
 }
 
 static void make_variants(Join *join)
@@ -160,10 +159,10 @@ static void write_text(Join *join)
     write_question(join);
     join_write_experiment(join);
     join_write_shared(join);
-    join_write_metrics(join);
+    join_write_first_of_each(join, "metric");
     join_write_variants(join);
     join_write_sweep(join);
-    join_write_plots(join);
+    join_write_first_of_each(join, "plot");
     join_write_goals(join);
 }
 

@@ -123,11 +123,12 @@ bool join_sections_equal(const Join *join, const JoinFile *file, const Section *
 
 void join_write_experiment(Join *join); /* experiment.c: the keys of [scenario] that all runs share */
 void join_write_shared(Join *join);     /* settings.c; continues that section */
-void join_write_metrics(Join *join);    /* requests.c */
 void join_write_variants(Join *join);   /* settings.c */
 void join_write_sweep(Join *join);      /* sweep.c */
-void join_write_plots(Join *join);      /* requests.c */
 void join_write_goals(Join *join);      /* requests.c */
+
+/* requests.c: writes the sections [metric] or [plot].  Of two sections with one name, the first counts. */
+void join_write_first_of_each(Join *join, const char *kind);
 
 /* ---- notes.c ---- */
 

@@ -112,30 +112,23 @@ const char *join_variant_name(const Join *join, const JoinFile *file, const char
     return NULL;
 }
 
-static const Entry *label_of(const JoinVariant *variant)
-{
-    return variant->own ? section_entry(variant->own, "label") : NULL;
-}
-
 char **join_distinct_labels(const Join *join)
 {
     char **labels = g_new0(char *, join->variant_count + 1);
-    for (guint v = 0; v < join->variant_count; v++) {
-        const Entry *label = label_of(&join->variants[v]);
-        labels[v] = g_strdup(label ? label->value : join->variants[v].name);
-    }
+    for (guint v = 0; v < join->variant_count; v++)
+        labels[v] = g_strdup(written_value_or(join->variants[v].own, "label", join->variants[v].name));
 
     /* The name of the file usually suffices.  That of the variant is unique. */
     for (int round = 0; round < 2; round++) {
         g_autoptr(GHashTable) repeated = repeated_names(labels);
         for (guint v = 0; v < join->variant_count; v++) {
             const JoinVariant *variant = &join->variants[v];
-            const Entry *label = label_of(variant);
+            const char *label = written_value(variant->own, "label");
             if (!label || !g_hash_table_contains(repeated, labels[v]))
                 continue;
 
             g_free(labels[v]);
-            labels[v] = g_strdup_printf("%s (%s)", label->value, round ? variant->name : variant->file->name);
+            labels[v] = g_strdup_printf("%s (%s)", label, round ? variant->name : variant->file->name);
         }
     }
     return labels;

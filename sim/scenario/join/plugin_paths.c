@@ -27,25 +27,12 @@ static const Section *section_with(const Ini *setting, const Param *param)
     return NULL;
 }
 
-/* Returns the settings of a variant with the value number `index` of each swept key, or with its last one. */
-static Ini *setting_at(const Layers *layers, uint32_t variant, guint index)
-{
-    g_autofree char **values = g_new0(char *, layers->swept->sections->len + 1);
-    for (guint i = 0; layers->axes[i].key; i++)
-        values[i] = layers->axes[i].values[MIN(index, g_strv_length(layers->axes[i].values) - 1)];
-    return layers_merge(layers, variant, values, NULL);
-}
-
 /* Returns the first settings in which a plug-in has this key, or NULL.  The sweep can choose the plug-in. */
 static Ini *setting_with(const Layers *layers, const Param *param)
 {
-    guint longest = 1;
-    for (const Axis *axis = layers->axes; axis->key; axis++)
-        longest = MAX(longest, g_strv_length(axis->values));
-
-    for (guint index = 0; index < longest; index++) {
+    for (guint index = 0, longest = layers_longest_axis(layers); index < longest; index++) {
         for (uint32_t variant = 0; layers->variants[variant]; variant++) {
-            g_autoptr(Ini) setting = setting_at(layers, variant, index);
+            g_autoptr(Ini) setting = layers_merge_at(layers, variant, index, NULL);
             if (section_with(setting, param))
                 return g_steal_pointer(&setting);
         }

@@ -42,8 +42,7 @@ static void write_section(Join *join, const JoinFile *file, const Section *secti
     }
 }
 
-/* Of two sections with one name, the first counts. */
-static void write_first_of_each(Join *join, const char *kind)
+void join_write_first_of_each(Join *join, const char *kind)
 {
     g_autoptr(GHashTable) owners = g_hash_table_new(g_str_hash, g_str_equal); /* name of a section → its JoinFile */
     for (const JoinFile *file = join->files; file < join->files + join->file_count; file++) {
@@ -65,16 +64,6 @@ static void write_first_of_each(Join *join, const char *kind)
             }
         }
     }
-}
-
-void join_write_metrics(Join *join)
-{
-    write_first_of_each(join, "metric");
-}
-
-void join_write_plots(Join *join)
-{
-    write_first_of_each(join, "plot");
 }
 
 /* ---- [expect] ---- */

@@ -219,12 +219,11 @@ static const ColumnReader readers[] = {
 static char *written_arguments(const Making *making, const char *kind, const char *key)
 {
     const Section *section = ini_section(making->setting, section_kind(kind), NULL);
-    const Entry *entry = section ? section_entry(section, key) : NULL;
-    if (!entry)
+    if (!written_value(section, key))
         return NULL;
 
     const Variant *variant = section_vocabulary(section).variant;
-    return variant && params_find(variant->params, key) ? NULL : call_arguments(entry->value, "column");
+    return variant && params_find(variant->params, key) ? NULL : call_arguments(written_value(section, key), "column");
 }
 
 bool making_has_column(const Making *making, const char *section, const char *key)

@@ -8,14 +8,13 @@
 #include "scenario/nodes/make.h"
 #include "scenario/sites.h"
 
-static uint32_t place_count(const Scenario *scenario)
+uint32_t network_place_count(const Scenario *scenario)
 {
     const Network *network = scenario_network(scenario);
     return scenario->latency.config && network->places ? network->places(scenario->latency.config) : 0;
 }
 
-/* Returns NULL if the place has no name. */
-static const char *place_name(const Scenario *scenario, uint32_t place)
+const char *network_place_name(const Scenario *scenario, uint32_t place)
 {
     const Network *network = scenario_network(scenario);
     const char *name = network->place_name ? network->place_name(scenario->latency.config, place) : NULL;
@@ -25,8 +24,8 @@ static const char *place_name(const Scenario *scenario, uint32_t place)
 GPtrArray *network_place_names(const Scenario *scenario)
 {
     GPtrArray *names = g_ptr_array_new_with_free_func(g_free);
-    for (uint32_t p = 0, count = place_count(scenario); p < count; p++) {
-        const char *name = place_name(scenario, p);
+    for (uint32_t p = 0, count = network_place_count(scenario); p < count; p++) {
+        const char *name = network_place_name(scenario, p);
         g_ptr_array_add(names, name ? g_strdup(name) : g_strdup_printf("%u", p));
     }
     return names;
@@ -51,9 +50,9 @@ GPtrArray *scenario_place_names(const Scenario *scenario)
     for (guint site = 0; sites && site < sites->len; site++)
         add_distinct(known, seen, sites->pdata[site]);
 
-    uint32_t places = scenario_selects_places(scenario) ? place_count(scenario) : 0;
+    uint32_t places = scenario_selects_places(scenario) ? network_place_count(scenario) : 0;
     for (uint32_t p = 0; p < places; p++)
-        add_distinct(known, seen, place_name(scenario, p));
+        add_distinct(known, seen, network_place_name(scenario, p));
 
     uint32_t named;
     char *const *names = scenario_node_names(scenario, &named);
@@ -97,14 +96,14 @@ FixedLayout fixed_layout(const Scenario *scenario)
     bool places_sites = scenario->sites && scenario->sites->placed;
     if (scenario->places) {
         layout.place_of = g_memdup2(scenario->places, layout.nodes * sizeof(uint32_t));
-    } else if (in_order && !places_sites && layout.nodes <= place_count(scenario)) {
+    } else if (in_order && !places_sites && layout.nodes <= network_place_count(scenario)) {
         NetworkScope scope = { .nodes = layout.nodes, .placement = PLACEMENT_IN_ORDER };
         layout.place_of = network_place(scenario_network(scenario), scenario->latency.config, &scope);
     }
 
     if (scenario->sites)
         fix_sites(scenario, &layout);
-    if (in_order && places_sites && layout.site_of && layout.site_names->len <= place_count(scenario))
+    if (in_order && places_sites && layout.site_of && layout.site_names->len <= network_place_count(scenario))
         layout.place_of = g_memdup2(layout.site_of, layout.nodes * sizeof(uint32_t));
     return layout;
 }
@@ -154,8 +153,8 @@ char **nodes_place_patterns(const Scenario *scenario, const Nodes *nodes)
 
 bool network_has_place(const Scenario *scenario, const char *const *patterns)
 {
-    for (uint32_t p = 0, count = place_count(scenario); p < count; p++)
-        if (patterns_match(patterns, place_name(scenario, p)))
+    for (uint32_t p = 0, count = network_place_count(scenario); p < count; p++)
+        if (patterns_match(patterns, network_place_name(scenario, p)))
             return true;
     return false;
 }
@@ -173,7 +172,7 @@ bool labels_match(const char *const *patterns, const char *name, const char *pla
 double table_share_at_places(const Scenario *scenario, const char *const *patterns)
 {
     const NodeRows *rows = scenario->rows;
-    uint32_t places = place_count(scenario);
+    uint32_t places = network_place_count(scenario);
     uint32_t named;
     char *const *names = scenario_node_names(scenario, &named);
 
@@ -182,7 +181,7 @@ double table_share_at_places(const Scenario *scenario, const char *const *patter
         const char *site = rows->site_of ? rows->site_names->pdata[rows->site_of[v]] : NULL;
         const char *place = NULL;
         if (places) /* a random placement fills the places about equally */
-            place = place_name(scenario, scenario->places ? scenario->places[v] : v % places);
+            place = network_place_name(scenario, scenario->places ? scenario->places[v] : v % places);
         matching += labels_match(patterns, v < named ? names[v] : NULL, place, site);
     }
     return (double)matching / rows->count;
@@ -221,7 +220,7 @@ GArray *nodes_at_places(const Scenario *scenario, const char *const *patterns, S
     uint32_t named;
     char *const *names = scenario_node_names(scenario, &named);
     for (NodeId v = 0; v < layout.nodes; v++) {
-        const char *place = by_place ? place_name(scenario, layout.place_of[v]) : NULL;
+        const char *place = by_place ? network_place_name(scenario, layout.place_of[v]) : NULL;
         const char *site = sites == SITES_TOO ? site_name_of(&layout, v) : NULL;
         if (labels_match(patterns, v < named ? names[v] : NULL, place, site))
             g_array_append_val(nodes, v);

@@ -7,6 +7,12 @@
 /* With more nodes, no check lists them.  It must stay quick at every sweep point, and runs before memory is estimated. */
 enum { FIXED_NODES_MOST = 1 << 20 };
 
+/* Returns 0 if the network has no places. */
+uint32_t network_place_count(const Scenario *scenario);
+
+/* Returns NULL if the place has no name. */
+const char *network_place_name(const Scenario *scenario, uint32_t place);
+
 /* Returns the name of each place of a network that has places; for one without a name, its number.  Free the array. */
 GPtrArray *network_place_names(const Scenario *scenario);
 

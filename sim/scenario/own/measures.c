@@ -91,25 +91,19 @@ const MetricName *measures_find(const char *name)
     return NULL;
 }
 
-/* The measures or the counters of one section. */
-typedef struct {
-    const Keys *keys;
-    const MetricName *declared;
-    bool are_measures;
-} OwnTable;
-
-/* `used` has the names of the metrics of the protocol and the overlay that are checked so far. */
-static void check_names(const OwnTable *own, GHashTable *used)
+/* Checks the measures or the counters of one section.
+ * `used` has the names of the metrics of the protocol and the overlay that are checked so far. */
+static void check_names(const Keys *keys, const MetricName *declared, bool are_measures, GHashTable *used)
 {
-    if (!own->declared)
+    if (!declared)
         return;
 
-    const MetricName *table = own->are_measures ? metrics_of_measures(own->declared) : own->declared;
-    const char *what = own->are_measures ? "measure" : "counter";
+    const MetricName *table = are_measures ? metrics_of_measures(declared) : declared;
+    const char *what = are_measures ? "measure" : "counter";
     for (size_t i = 0; table[i].name; i++) {
-        const char *metric = table[i].name, *name = own->declared[own->are_measures ? i / MEASURE_METRICS : i].name;
+        const char *metric = table[i].name, *name = declared[are_measures ? i / MEASURE_METRICS : i].name;
         if (!g_ascii_isalpha(*name) || name[strspn(name, G_CSET_a_2_z G_CSET_A_2_Z G_CSET_DIGITS "_")]) {
-            keys_fault(own->keys, "kind",
+            keys_fault(keys, "kind",
                        "'%s' cannot be the name of a %s; begin with a letter, and use letters, "
                        "digits and _",
                        name, what);
@@ -119,7 +113,7 @@ static void check_names(const OwnTable *own, GHashTable *used)
         bool is_reserved = metric_is_reserved(metric);
         if (g_hash_table_add(used, (gpointer)metric) && !is_reserved && !registry_added_metric(metric))
             continue;
-        keys_fault(own->keys, "kind",
+        keys_fault(keys, "kind",
                    "the %s '%s' would give the metric '%s', which %s; rename the %s, for example "
                    "to 'my_%s'",
                    what, name, metric, is_reserved ? "is built in" : "exists already", what, name);
@@ -156,14 +150,14 @@ void fits_measures(const Making *making)
     for (const MetricName *m = protocol->values; m && m->name; m++)
         g_hash_table_add(used, (gpointer)m->name);
 
-    check_names(&(OwnTable){ keys, protocol->measures, true }, used);
+    check_names(keys, protocol->measures, true, used);
     if (in_protocol)
         refuse_sockets(making, keys);
 
     if (!in_overlay)
         return;
     keys = making_keys(making, "overlay", NULL);
-    check_names(&(OwnTable){ keys, live->measures, true }, used);
-    check_names(&(OwnTable){ keys, live->counters, false }, used);
+    check_names(keys, live->measures, true, used);
+    check_names(keys, live->counters, false, used);
     refuse_sockets(making, keys);
 }

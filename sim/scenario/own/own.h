@@ -60,9 +60,6 @@ const MetricName *guarantee_find(const char *name);
 /* The same for the metrics of the shape of the overlay. */
 const MetricName *shape_metric_find(const char *name);
 
-/* Reports guarantees in a run on sockets. */
-void fits_guarantees(const Making *making);
-
 /* Warns if the file names a guarantee or a property of the shape that no run measures. */
 void recorded_check_named(const Plan *plan, Faults *faults);
 

@@ -32,8 +32,10 @@ typedef struct {
 static GHashTable *known_ratios;  /* maps name and help to a DeclaredRatio; never freed, as reports keep pointers */
 static GPtrArray *current_ratios; /* those of the last file, in its order */
 
-static const DeclaredRatio *declared_find(const char *name, size_t length)
+/* The ratio of the metric `name`, which may be that of a part. */
+static const DeclaredRatio *declared_of(const char *name)
 {
+    size_t length = strcspn(name, "[");
     for (guint i = 0; current_ratios && i < current_ratios->len; i++) {
         const DeclaredRatio *ratio = current_ratios->pdata[i];
         if (strncmp(ratio->metric.name, name, length) == 0 && !ratio->metric.name[length])
@@ -76,7 +78,7 @@ static const char *unit_of(const char *of, const char *per)
 
     /* Another [metric] without a unit can still be a rate. */
     bool is_count = divisor && !is_size_or_time(divisor->unit) && !strchr(divisor->unit, '/') &&
-                    !declared_find(per, strcspn(per, "["));
+                    !declared_of(per);
     return is_count ? g_intern_string(dividend->unit) : "1";
 }
 
@@ -91,7 +93,7 @@ static void declare(const Section *section)
     if (!ratio)
         ratio = g_new(DeclaredRatio, 1);
 
-    const DeclaredRatio *earlier = declared_find(of, strlen(of));
+    const DeclaredRatio *earlier = strchr(of, '[') ? NULL : declared_of(of);
     *ratio = (DeclaredRatio){ { g_intern_string(section->name), unit_of(of, per), g_intern_string(label),
                                 better_of(of, per), RATIO_RANK, g_intern_string(help) },
                               earlier ? earlier->root : g_intern_string(of) };
@@ -113,12 +115,6 @@ void ratios_declare(const Ini *file)
         if (section->name && strcmp(section->kind, "metric") == 0)
             declare(section);
     }
-}
-
-/* The ratio of the metric `name`, which may be that of a part. */
-static const DeclaredRatio *declared_of(const char *name)
-{
-    return declared_find(name, strcspn(name, "["));
 }
 
 const MetricName *own_metric_find(const char *name)

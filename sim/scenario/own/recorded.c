@@ -52,24 +52,6 @@ const MetricName *shape_metric_find(const char *name)
     return find_of(&metric_shape, name);
 }
 
-void fits_guarantees(const Making *making)
-{
-    const Scenario *scenario = making->scenario;
-    const Protocol *protocol = scenario_protocol(scenario);
-    const Keys *settings = making_keys(making, "scenario", NULL);
-    if (scenario->settings.run_on != RUN_ON_SOCKETS)
-        return;
-
-    if (scenario->record.guarantees)
-        keys_conflict(settings, "run-on", making_keys(making, "record", NULL), "guarantees",
-                      "run-on = sockets does "
-                      "not support guarantees; remove 'guarantees' or use run-on = simulator");
-    if (protocol && protocol->repeats)
-        keys_conflict(settings, "run-on", making_keys(making, "protocol", NULL), "kind",
-                      "run-on = sockets does not "
-                      "support a protocol that forgets what it has seen; use run-on = simulator");
-}
-
 /* What at least one run of a plan measures. */
 typedef struct {
     bool guarantees, shape;

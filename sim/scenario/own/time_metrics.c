@@ -20,13 +20,6 @@ typedef struct {
     bool is_bound;
 } TimeMetric;
 
-/* Returns the function of a name such as "within(2 s)[group.g]", or NULL.  Free it and *argument. */
-static char *split_name(const char *name, char **argument)
-{
-    g_autofree char *call = g_strndup(name, strcspn(name, "["));
-    return parse_call(call, argument);
-}
-
 static bool read_argument(const char *function, const char *argument, TimeMetric *metric)
 {
     if (g_strcmp0(function, PERCENTILE) == 0)
@@ -58,25 +51,25 @@ static void set_label(TimeMetric *metric, bool is_of_work)
 
 static TimeMetric *time_metric_new(const char *name)
 {
+    g_autofree char *call = g_strndup(name, strcspn(name, "["));
     g_autofree char *argument = NULL;
-    g_autofree char *function = split_name(name, &argument);
+    g_autofree char *function = parse_call(call, &argument);
     TimeMetric read = { .level = NAN, .limit = NAN };
     if (!read_argument(function, argument, &read))
         return NULL;
 
     TimeMetric *metric = g_memdup2(&read, sizeof read);
-    char *base = g_strndup(name, strcspn(name, "["));
     metric->argument = g_steal_pointer(&argument);
+    metric->declared.name = g_intern_string(call);
     if (isnan(metric->level)) {
-        metric->declared =
-            (MetricName){ base, "%",
-                          NULL, BETTER_HIGHER,
-                          0,    "share of the expected deliveries, calls or messages that arrive in this time" };
+        metric->declared.unit = "%";
+        metric->declared.better = BETTER_HIGHER;
+        metric->declared.help = "share of the expected deliveries, calls or messages that arrive in this time";
     } else {
         char percent[G_ASCII_DTOSTR_BUF_SIZE];
-        metric->declared =
-            (MetricName){ base,         "ms", NULL,
-                          BETTER_LOWER, 0,    "this percentile of the latency, or of the time per call or message" };
+        metric->declared.unit = "ms";
+        metric->declared.better = BETTER_LOWER;
+        metric->declared.help = "this percentile of the latency, or of the time per call or message";
         g_ascii_formatd(percent, sizeof percent, "%.12g", 100 * metric->level);
         declare_text(metric, METRIC_PERCENTILE, g_intern_string(percent));
     }

@@ -38,8 +38,7 @@ static const Section *network_section(const Making *making)
 /* Returns the arguments of link(…), or NULL if the key has another value.  Free them. */
 static char *written_arguments(const Section *section, const char *key)
 {
-    const Entry *entry = section ? section_entry(section, key) : NULL;
-    return entry ? call_arguments(entry->value, "link") : NULL;
+    return call_arguments(written_value_or(section, key, ""), "link");
 }
 
 bool is_link_column(const Section *section, const char *key)

@@ -127,18 +127,14 @@ char *const *scenario_node_names(const Scenario *scenario, uint32_t *count)
 static bool is_site_number(const Scenario *scenario, const char *place)
 {
     const char *sites = scenario->network.sites;
-    const Network *network = scenario_network(scenario);
     uint64_t number, count;
     if (!sites || !parse_count(place, &number, NULL) || (place[0] == '0' && place[1]))
         return false;
     if (parse_count(sites, &count, NULL))
         return number < count;
 
-    const void *config = scenario->latency.config;
-    if (g_ascii_strcasecmp(sites, "places") != 0 || !network->places || number >= network->places(config))
-        return false;
-    const char *name = network->place_name ? network->place_name(config, (uint32_t)number) : NULL;
-    return !name || !*name;
+    return g_ascii_strcasecmp(sites, "places") == 0 && number < network_place_count(scenario) &&
+           !network_place_name(scenario, (uint32_t)number);
 }
 
 static void places_read(const Scenario *scenario, NodeSet *set, const Keys *keys, const char *text,
