@@ -5,7 +5,6 @@
 #include <string.h>
 
 #include "core/synonym.h"
-#include "core/word_search.h"
 #include "scenario/metrics.h"
 
 typedef struct {

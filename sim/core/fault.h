@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* The errors and warnings of a scenario (keys.h) as data. */
+/* The errors, warnings and notes of a scenario (keys.h) as data. */
 #pragma once
 #include "core/keys.h"
 
@@ -36,6 +36,13 @@ const char *keys_section(const Keys *keys);
 
 /* Returns a view of `keys` that reports errors about absent keys in the line of `key`.  Free it with keys_free(). */
 Keys *keys_anchored_at(const Keys *keys, const char *key);
+
+/* Like keys_fault(), but adds a note.  It has the form of a warning (warning.h), but --strict ignores it.  Use one if a
+ * release has accepted the scenario without a warning. */
+void keys_note(const Keys *keys, const char *key, const char *format, ...) G_GNUC_PRINTF(3, 4);
+
+/* Returns the list of the notes that belong to `faults`, which owns it. */
+Faults *faults_notes(Faults *faults);
 
 G_DEFINE_AUTOPTR_CLEANUP_FUNC(Faults, faults_free)
 G_DEFINE_AUTOPTR_CLEANUP_FUNC(Keys, keys_free)

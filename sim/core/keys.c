@@ -6,7 +6,6 @@
 #include "core/error.h"
 #include "core/fault.h"
 #include "core/formatted.h"
-#include "core/key_note.h"
 #include "core/line_map.h"
 #include "core/param_text.h"
 #include "core/warning.h"

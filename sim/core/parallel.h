@@ -4,6 +4,8 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "core/random.h"
+
 extern uint64_t parallel_least_steps; /* a thread gets at least this many steps; tests lower it */
 
 /* Sets how many threads the loops of the calling thread may use; at first, this is 1.  Returns the earlier number. */
@@ -18,3 +20,6 @@ void parallel_run(uint32_t threads, uint32_t count, void (*part)(void *data, uin
 
 /* Fills `count` items of `size` bytes with zeroes.  The threads also share the page faults of unused memory. */
 void parallel_clear(void *items, uint32_t count, size_t size);
+
+/* Leaves the items and the stream as random_shuffle() does, but uses the threads of parallel_allow(). */
+void parallel_shuffle(Random *random, uint32_t *items, uint32_t count);

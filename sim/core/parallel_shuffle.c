@@ -3,7 +3,6 @@
  * the last eighth of the open items, the tail.  Steps with a pick in the tail touch only items whose own step is still
  * to come, so one thread takes these few first.  The other steps depend on each other only if they have the same pick,
  * so each thread takes those with picks in its own range, in their order. */
-#include "core/parallel_shuffle.h"
 
 #include <stdatomic.h>
 #include <stdbool.h>

@@ -62,3 +62,7 @@ const char *kind_difference(const char *section, const char *kind, const char *w
 
 /* Returns the advice of a kind for an unknown word, or that of the section if `kind` is NULL; NULL if there is none. */
 const char *key_advice(const char *section, const char *kind, const char *word);
+
+/* True if a word of `text` begins with `word`, in any letter case; with `inside`, if it contains it.  "retry" also finds
+ * "retries".  `text` may be NULL. */
+bool text_mentions(const char *text, const char *word, bool inside);

@@ -9,16 +9,9 @@
 
 enum { MOST_LINES = 40 };
 
-/* Parses values of --set, without a file.  Invalid ones are left out. */
-static Layers *layers_of(const char *const *overrides)
-{
-    g_autoptr(Faults) ignored = faults_new("");
-    return layers_read(ini_new(), overrides, ignored);
-}
-
 static bool override_changes_runs(const char *override)
 {
-    g_autoptr(Layers) layers = layers_of((const char *const[]){ override, NULL });
+    g_autoptr(Layers) layers = layers_parse("", (const char *const[]){ override, NULL });
     const Section *set = layers->sets->sections->len ? layers->sets->sections->pdata[0] : NULL;
     return !set || settings_change_runs(set->kind, entry_at(set, 0)->key);
 }
@@ -69,7 +62,7 @@ char *settings_difference(const char *then, const char *set_then, const char *no
 
 bool settings_override_key(const char *const *overrides, const char *key)
 {
-    g_autoptr(Layers) layers = layers_of(overrides);
+    g_autoptr(Layers) layers = layers_parse("", overrides);
     return layer_gives(layers->sets, "scenario", key);
 }
 

@@ -5,7 +5,7 @@
 
 #include "core/condition.h"
 #include "core/environment.h"
-#include "core/key_note.h"
+#include "core/fault.h"
 #include "model/role.h"
 #include "model/route.h"
 #include "model/tcp_keys.h"

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Reports settings that a run on sockets does not support. */
-#include "core/key_note.h"
+#include "core/fault.h"
 #include "failure/keep_state.h"
 #include "scenario/effect/effects.h"
 #include "scenario/make.h"

@@ -78,7 +78,6 @@ uint32_t scenario_implied_nodes(const Scenario *scenario);
 
 /* These functions check rules that concern several sections of the scenario. */
 void fits_nodes(Making *making);
-void fits_topics(const Making *making, const Group *group);     /* a part of fits_members() */
 void fits_members(Making *making);
 void fits_sites(Making *making);
 void fits_places(Making *making);

@@ -2,8 +2,8 @@
 /* Checks that need several sections of the communication models. */
 #include <string.h>
 
+#include "core/fault.h"
 #include "core/formatted.h"
-#include "core/key_note.h"
 #include "core/suggest.h"
 #include "core/warning.h"
 #include "model/route.h"

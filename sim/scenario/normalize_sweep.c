@@ -4,7 +4,7 @@
 
 #include "core/arrivals.h"
 #include "core/declared.h"
-#include "core/key_note.h"
+#include "core/fault.h"
 #include "core/spelling.h"
 #include "core/warning.h"
 #include "scenario/normalize.h"

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "core/error.h"
 #include "core/fault.h"
-#include "core/key_note.h"
 #include "core/suggest.h"
 #include "scenario/formula.h"
 #include "scenario/look.h"

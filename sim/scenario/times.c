@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Finds the end of a run, and checks that publications and warm-up end before it. */
 #include "core/duration.h"
-#include "core/key_note.h"
+#include "core/fault.h"
 #include "registry/plugins.h"
 #include "scenario/effect/effects.h"
 #include "scenario/make.h"

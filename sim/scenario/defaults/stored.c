@@ -223,14 +223,11 @@ static void fallbacks_add(JsonObject *all, const Section *section, StoredRow row
             continue;
 
         g_autofree char *table = table_name(section, param);
-        if (!json_object_has_member(all, table))
-            json_object_set_object_member(all, table, json_object_new());
 
         /* What a rule has derived is in plan_supplied_json(). */
         const char *value =
             key_default(param) ? stored_fallback(row.values, section, param) : stored_value(row, section, param);
-        json_object_set_string_member(json_object_get_object_member(all, table), param->name,
-                                      value ? value : param->fallback);
+        json_object_set_string_member(object_at(all, table), param->name, value ? value : param->fallback);
     }
 }
 

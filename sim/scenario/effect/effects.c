@@ -6,10 +6,10 @@
 #include "core/condition.h"
 #include "core/duration.h"
 #include "core/fault.h"
-#include "core/key_note.h"
 #include "core/line_map.h"
 #include "core/warning.h"
 #include "failure/link_cut.h"
+#include "scenario/edit.h"
 #include "scenario/layers.h"
 #include "scenario/sets/sets.h"
 
@@ -368,9 +368,13 @@ static GPtrArray *find_all(Scenario *const *scenarios, const GPtrArray *settings
     return findings.order;
 }
 
-void effects_check(Scenario *const *scenarios, const GPtrArray *settings, Faults *idle)
+Faults *edited_ineffective_keys(const Edited *edited)
 {
-    g_ptr_array_unref(find_all(scenarios, settings, false, idle));
+    Faults *idle = faults_new("");
+    g_autoptr(GPtrArray) settings = g_ptr_array_new();
+    g_ptr_array_add(settings, edited->setting);
+    g_ptr_array_unref(find_all(&edited->scenario, settings, false, idle));
+    return idle;
 }
 
 GPtrArray *effects_idle_keys(const Plan *plan, uint32_t variant)

@@ -4,11 +4,8 @@
 #include "core/declared.h"
 #include "scenario/ini.h"
 
-/* Adds each such line to `idle`.  `settings` has the merged sections (Ini *) of each of the scenarios, which must have
- * no errors. */
-void effects_check(Scenario *const *scenarios, const GPtrArray *settings, Faults *idle);
-
-/* Does this for a plan, with warnings.  Also notes each key that has no effect at some points of the sweep. */
+/* Warns about each such line, and notes each key that has no effect at some points of the sweep.  `settings` has the
+ * merged sections (Ini *) of each of the scenarios, which must have no errors. */
 void effects_check_plan(const Plan *plan, const GPtrArray *settings, Faults *faults);
 
 /* Returns the written keys that have no effect at any sweep point of a variant, each as "SECTION TITLE.key".  The texts

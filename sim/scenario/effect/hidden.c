@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-#include "scenario/effect/hidden.h"
 
 #include "scenario/defaults/supply.h"
 #include "scenario/effect/effects.h"
+#include "scenario/effect/phrases.h"
 #include "scenario/layers.h"
 #include "workload/publish.h"
 

@@ -2,12 +2,19 @@
 /* Evaluates the phrases (core/phrase.h) of the variants of a plan.  The results store them as JSON, so that they keep
  * their description when a later release has other defaults. */
 #pragma once
-#include "scenario/effect/hidden.h"
 #include "scenario/plan.h"
 
 #define META_PHRASES "phrases" /* their key in the table `meta` */
 
 #define WHERE_IT_APPLIES " (where it applies)" /* follows a value that only some rows use */
+
+/* The defaults of a variant that can decide a comparison, although the scenario does not mention them. */
+typedef struct {
+    bool needs_settling;    /* it forms a structure, but the defaults give it no time for that */
+    bool prevents_settling; /* it is a reason why they give none */
+} HiddenDefaults;
+
+HiddenDefaults hidden_defaults_of(const Plan *plan, uint32_t variant);
 
 /* All texts are interned. */
 typedef struct {

@@ -9,7 +9,6 @@
 #include "core/metric_text.h"
 #include "core/suggest.h"
 #include "core/synonym.h"
-#include "core/word_search.h"
 #include "metric/built_in.h"
 #include "scenario/hint/hint.h"
 #include "scenario/metrics.h"

@@ -4,7 +4,6 @@
 #include "core/error.h"
 #include "core/fault.h"
 #include "core/file.h"
-#include "core/key_note.h"
 #include "core/path.h"
 #include "scenario/hint/hint.h"
 #include "scenario/join/join_private.h"

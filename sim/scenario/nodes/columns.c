@@ -215,15 +215,11 @@ static const ColumnReader readers[] = {
     { "overlay", "weights", NULL, UNIT_NONE, read_weights },
 };
 
-/* Returns the arguments of column(…), or NULL if the key has another value or belongs to a plug-in.  Free them. */
+/* Returns the arguments of column(…), or NULL if the key has another value.  Free them. */
 static char *written_arguments(const Making *making, const char *kind, const char *key)
 {
-    const Section *section = ini_section(making->setting, section_kind(kind), NULL);
-    if (!written_value(section, key))
-        return NULL;
-
-    const Variant *variant = section_vocabulary(section).variant;
-    return variant && params_find(variant->params, key) ? NULL : call_arguments(written_value(section, key), "column");
+    const Entry *entry = ini_entry(making->setting, kind, NULL, key);
+    return entry ? call_arguments(entry->value, "column") : NULL;
 }
 
 bool making_has_column(const Making *making, const char *section, const char *key)

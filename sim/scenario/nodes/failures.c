@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Checks the domains of a failure, its place(…), and the sets at the ends of its links. */
 
-#include "core/key_note.h"
+#include "core/fault.h"
 #include "core/suggest.h"
 #include "failure/link_cut.h"
 #include "scenario/nodes/domains.h"

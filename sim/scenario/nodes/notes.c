@@ -2,7 +2,7 @@
 /* Notes about selectors that match nothing, or something other than their author may think. */
 #include <string.h>
 
-#include "core/key_note.h"
+#include "core/fault.h"
 #include "scenario/groups.h"
 #include "scenario/nodes/make.h"
 #include "scenario/nodes/places.h"

@@ -279,9 +279,7 @@ void making_node_rows(Making *making)
         return;
     }
 
-    bool is_of_plugin = params_find(scenario->overlay.variant->params, KEY) ||
-                        (scenario->mesh.variant && params_find(scenario->mesh.variant->params, KEY));
-    if (keys_given(keys, KEY) && !is_of_plugin) {
+    if (keys_given(keys, KEY)) {
         scenario->rows = scenario->overlay_settings.node_table ? rows_of_key(making, keys) : NULL;
         making->table_failed = !scenario->rows;
     } else if (file && file->details.nodes && !run_renumbers_nodes(scenario)) {

@@ -2,7 +2,7 @@
 /* The selector where(COLUMN = VALUE|VALUE, …).  It becomes a list of node numbers before its key is read. */
 #include <string.h>
 
-#include "core/key_note.h"
+#include "core/fault.h"
 #include "core/spelling.h"
 #include "core/suggest.h"
 #include "scenario/nodes/make.h"

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* What threads set up together is what one thread sets up. */
 #include "core/parallel.h"
-#include "core/parallel_shuffle.h"
 #include "graph/tree.h"
 #include "run_text.h"
 #include "world/changes.h"
