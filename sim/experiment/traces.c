@@ -10,16 +10,17 @@
 #include "experiment/numbering.h"
 #include "experiment/outputs.h"
 
-/* `is_plain`: the name gets no numbers, unless it is that of an export. */
-static char *numbered_name(const Plan *plan, uint64_t id, bool is_plain)
+char *trace_name(const Plan *plan, uint64_t id)
 {
     const Scenario *scenario = plan->scenarios[(id - 1) % numbering_groups(plan)];
-    const char *file = scenario ? scenario->record.trace : NULL;
-    if (!file)
+    if (!scenario || !scenario->record.trace)
         return NULL;
 
-    g_autofree char *absolute = g_canonicalize_filename(file, "/");
-    if (is_plain && !output_is_export(absolute + 1))
+    g_autofree char *absolute = g_canonicalize_filename(scenario->record.trace, "/");
+    const char *file = absolute + 1; /* without "./" */
+
+    /* Only a single run can have the plain name, so that no two runs share a file. */
+    if (id == 1 && numbering_groups(plan) * numbering_replications(plan) == 1 && !output_is_export(file))
         return g_strdup(file);
 
     const char *dot = strrchr(file, '.');
@@ -29,18 +30,6 @@ static char *numbered_name(const Plan *plan, uint64_t id, bool is_plain)
     RunKey key = numbering_key_of_id(plan, id);
     return g_strdup_printf("%.*s-%s-%u-%u%s", (int)(dot - file), file, key.variant,
                            (uint32_t)((id - 1) % plan->point_count), key.replication, dot);
-}
-
-char *trace_name(const Plan *plan, uint64_t id)
-{
-    /* Only the first run can have the plain name, so that no two runs share a file. */
-    bool is_plain = id == 1 && numbering_groups(plan) * numbering_replications(plan) == 1;
-    g_autofree char *name = numbered_name(plan, id, is_plain);
-    if (!name)
-        return NULL;
-
-    g_autofree char *absolute = g_canonicalize_filename(name, "/"); /* without "./" */
-    return g_strdup(absolute + 1);
 }
 
 char *trace_prepare(const char *directory, const char *name, GError **error)

@@ -195,7 +195,7 @@ static void metrics_are_unpacked_without_the_view(void)
     sqlite3_stmt *row;
     sqlite3_prepare_v2(db, "SELECT * FROM plain_metric WHERE run = ? AND name <> '12'", -1, &row, NULL);
     for (int run = 0; run < 8; run++) {
-        const GArray *rows = unpacker_metrics(unpacker, run);
+        const GArray *rows = unpacker_rows(unpacker, run);
         guint count = 0;
         sqlite3_bind_int(row, 1, run);
         for (; sqlite3_step(row) == SQLITE_ROW; count++) {

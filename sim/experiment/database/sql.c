@@ -24,22 +24,6 @@ static void remember(sqlite3 *db)
     G_UNLOCK(pending);
 }
 
-static void pending_clear(Pending *taken)
-{
-    g_free((char *)taken->fault.reason);
-    g_free(taken->file);
-}
-G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(Pending, pending_clear)
-
-static Pending pending_take(void)
-{
-    G_LOCK(pending);
-    Pending taken = pending;
-    pending = (Pending){ 0 };
-    G_UNLOCK(pending);
-    return taken;
-}
-
 static sqlite3_stmt *prepare(sqlite3 *db, const char *sql, int tolerated)
 {
     sqlite3_stmt *statement = NULL;
@@ -98,8 +82,15 @@ bool sql_failed(void)
 
 bool sql_check(const char *path, GError **error)
 {
-    g_auto(Pending) taken = pending_take();
-    return taken.fault.code == SQLITE_OK || database_report(taken.fault, path ? path : taken.file, error);
+    G_LOCK(pending);
+    Pending taken = pending;
+    pending = (Pending){ 0 };
+    G_UNLOCK(pending);
+
+    bool is_fine = taken.fault.code == SQLITE_OK || database_report(taken.fault, path ? path : taken.file, error);
+    g_free((char *)taken.fault.reason);
+    g_free(taken.file);
+    return is_fine;
 }
 
 void sql_forget(void)

@@ -2,7 +2,7 @@
 /* Opens results of earlier schemas.
  *
  * A column or a table that an earlier schema lacks is read as NULL or as empty, so a new column needs no code here.
- * If its values can be computed from the old rows, add one row to `steps` in upgrade.c; for a new table, to
+ * If its values can be computed from the old rows, add it to computed() in upgrade.c.  Add a new table to
  * `introduced`. */
 #pragma once
 #include "experiment/database/database.h"

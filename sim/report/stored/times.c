@@ -117,7 +117,7 @@ static Histograms *histograms_of(const Samples *samples)
     while (sql_next(run)) {
         RowId row;
         bool is_known = samples_find_row(samples, query_text(run, 1), query_text(run, 2), &row);
-        const GArray *bins = is_known ? unpacker_bins(unpacker, sqlite3_column_int64(run, 0)) : NULL;
+        const GArray *bins = is_known ? unpacker_rows(unpacker, sqlite3_column_int64(run, 0)) : NULL;
         if (bins)
             add_run(histograms, samples, row_index(samples, row), (uint32_t)sqlite3_column_int64(run, 3), bins);
     }
