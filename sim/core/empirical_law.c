@@ -3,7 +3,7 @@
 
 #include "core/compare.h"
 #include "core/table/probes.h"
-#include "core/table/ranges.h"
+#include "core/table/sheet.h"
 
 #define LATENCY_TITLES "latency|delay|rtt|ping"
 #define TIME_TITLES "value|" LATENCY_TITLES "|duration|session|downtime|interval"

@@ -18,7 +18,6 @@
 #include "experiment/update/reusable.h"
 #include "experiment/update/text_inputs.h"
 #include "experiment/update/update.h"
-#include "experiment/update/verdict.h"
 #include "experiment/database/upgrade.h"
 
 /* origin_read() returns an array with these texts: the path of a database, and values from its table `meta`.

@@ -43,7 +43,8 @@ void fits_sockets(const Making *making)
         refuse(making, record, "guarantees", "guarantees");
     if (kind && kind->repeats)
         keys_conflict(making_keys(making, "scenario", NULL), "run-on", protocol, "kind",
-                      "run-on = sockets does not support a protocol that forgets what it has seen; use run-on = simulator");
+                      "run-on = sockets does not support a protocol that forgets what it has seen; "
+                      "use run-on = simulator");
     refuse_key(making, network, "upload", "unlimited", "bandwidth");
     refuse_key(making, network, "download", "unlimited", "bandwidth");
     refuse_key(making, network, "site-upload", "unlimited", "bandwidth");

@@ -120,13 +120,9 @@ static void add_reread(const char *path)
         g_hash_table_add(reread, path_absolute(path, NULL));
 }
 
-GPtrArray *inputs_read_again(void)
+GList *inputs_read_again(void)
 {
-    GPtrArray *paths = g_ptr_array_new();
-    g_autofree gpointer *keys = reread ? g_hash_table_get_keys_as_array(reread, NULL) : NULL;
-    for (gpointer *path = keys; path && *path; path++)
-        g_ptr_array_add(paths, *path);
-    return paths;
+    return reread ? g_hash_table_get_keys(reread) : NULL;
 }
 
 void inputs_append_unread(char **inputs, const char *directory)

@@ -33,8 +33,8 @@ GPtrArray *parts_plugin_texts(const struct Parts *parts);
 void inputs_add_plugin(const char *path);
 void inputs_add_module(const char *path);           /* a file that a plug-in imports when it is loaded, and in each run */
 
-/* Returns the paths (char *) of those modules, and of the existing files of inputs_append_unread().  Free the array. */
-GPtrArray *inputs_read_again(void);
+/* Returns the paths (char *) of those modules, and of the existing files of inputs_append_unread().  Free the list. */
+GList *inputs_read_again(void);
 
 /* The paths (char *) that the code of plug-ins may import or read during a run.  Their loader adds to this array. */
 GPtrArray *inputs_of_runs(void);

@@ -108,6 +108,8 @@ void fits_sets(Making *making);
 uint32_t making_set_size(const Making *making, const char *name);       /* UINT32_MAX: only a run can tell */
 double making_set_share(const Making *making, const char *name);        /* of all nodes; an estimate in that case */
 void sets_check_requests(const Plan *plan, Faults *faults);             /* call it for a plan without errors */
+/* Checks that the ids in `nodes` exist among `total` nodes, and that there are enough to draw from. */
+void fits_node_count(const Keys *keys, const char *key, const Nodes *nodes, uint32_t total);
 /* If `nodes` is nodes(NAME), checks that this set exists, and with `needs_nodes` that it is not empty. */
 void fits_set_named(const Making *making, const Keys *keys, const char *key, const Nodes *nodes, bool needs_nodes);
 
@@ -125,6 +127,12 @@ void expect_resolve(const Ini *file, Expect *given);
 /* Only checks a section [plot NAME]; `banyan plot` later reads it from the copy of the scenario in the results. */
 void plot_check(const Section *section, const Plan *plan, Faults *faults);
 void plot_check_charts(const Plan *plan, Faults *faults); /* needs the scenarios of the plan, without errors */
+
+/* Checks a metric of the key `key` of [plot].  `misses`: it stands in misses(). */
+void plot_check_metric(const Keys *keys, const char *key, const char *name, bool misses);
+
+/* Checks `x = function(inner)` if it concerns a metric.  Returns false if it must be the distribution of a quantity. */
+bool plot_check_runs(const Keys *keys, const char *function, const char *inner);
 
 /* True if the entry of a section [variant NAME] only changes how the variant looks; then checks its value. */
 bool variant_look_check(const Section *section, const Entry *entry, Faults *faults);

@@ -6,7 +6,6 @@
 #include "scenario/look.h"
 #include "scenario/make.h"
 #include "scenario/metrics.h"
-#include "scenario/plot_functions.h"
 #include "scenario/quantity.h"
 
 typedef struct {

@@ -34,7 +34,7 @@ static void tear_down(Place *place, gconstpointer unused)
 static Store *open_store(Place *place, bool fresh)
 {
     g_autoptr(GError) error = NULL;
-    Store *store = store_open(place->directory, place->plan, NULL, fresh, &error);
+    Store *store = store_open(place->directory, place->plan, &(StoreOptions){ .fresh = fresh }, &error);
     g_assert_no_error(error);
     return store;
 }
@@ -167,7 +167,7 @@ static void equal_settings_add_to_the_results(Place *place, gconstpointer unused
 static void refused(Place *place, const char *const *set, int code, const char *part)
 {
     g_autoptr(GError) error = NULL;
-    g_assert_null(store_open(place->directory, place->plan, set, false, &error));
+    g_assert_null(store_open(place->directory, place->plan, &(StoreOptions){ .overrides = set }, &error));
     g_test_message("%s", error->message);
     g_assert_error(error, SIM_ERROR, code);
     g_assert_nonnull(strstr(error->message, part));
@@ -218,7 +218,7 @@ static void a_file_that_is_not_a_database_is_refused(Place *place, gconstpointer
     g_assert_true(g_file_get_contents(place->file, &before, NULL, NULL));
     refused(place, NULL, SIM_ERROR_RESULT, "not a database");
     g_autoptr(GError) error = NULL;
-    g_assert_null(store_open(place->directory, place->plan, NULL, true, &error));        /* --fresh */
+    g_assert_null(store_open(place->directory, place->plan, &(StoreOptions){ .fresh = true }, &error));        /* --fresh */
     g_assert_error(error, SIM_ERROR, SIM_ERROR_RESULT);
     g_assert_true(g_file_get_contents(place->file, &after, NULL, NULL));
     g_assert_cmpstr(before, ==, after);
@@ -236,7 +236,7 @@ static void a_database_of_another_program_is_not_changed(Place *place, gconstpoi
     g_assert_true(g_file_get_contents(place->file, &before, &size, NULL));
     refused(place, NULL, SIM_ERROR_RESULT, "another program");
     g_autoptr(GError) error = NULL;
-    g_assert_null(store_open(place->directory, place->plan, NULL, true, &error));        /* --fresh */
+    g_assert_null(store_open(place->directory, place->plan, &(StoreOptions){ .fresh = true }, &error));        /* --fresh */
     g_assert_error(error, SIM_ERROR, SIM_ERROR_RESULT);
     g_assert_true(g_file_get_contents(place->file, &after, &size_after, NULL));
     g_assert_cmpmem(before, size, after, size_after);
@@ -250,7 +250,7 @@ static void a_store_in_use_is_refused_even_with_fresh(Place *place, gconstpointe
     if (child == 0) {
         for (int fresh = 0; fresh < 2; fresh++) {
             GError *error = NULL;
-            if (store_open(place->directory, place->plan, NULL, fresh, &error)) _exit(1);
+            if (store_open(place->directory, place->plan, &(StoreOptions){ .fresh = fresh }, &error)) _exit(1);
             if (!g_error_matches(error, SIM_ERROR, SIM_ERROR_RESULT)) _exit(2);
             if (!strstr(error->message, "in use by another program")) _exit(3);
         }
@@ -299,10 +299,10 @@ static void an_impossible_directory_is_an_error(Place *place, gconstpointer unus
     (void)unused;
     g_assert_true(g_file_set_contents(place->file, "", 0, NULL));
     g_autoptr(GError) error = NULL;
-    g_assert_null(store_open(place->file, place->plan, NULL, false, &error));
+    g_assert_null(store_open(place->file, place->plan, &(StoreOptions){ 0 }, &error));
     g_assert_error(error, SIM_ERROR, SIM_ERROR_FILE);
     g_clear_error(&error);
-    g_assert_null(store_open("/proc/no/such", place->plan, NULL, false, &error));
+    g_assert_null(store_open("/proc/no/such", place->plan, &(StoreOptions){ 0 }, &error));
     g_assert_error(error, SIM_ERROR, SIM_ERROR_FILE);
     g_clear_error(&error);
     g_assert_null(database_read("/no/such/place", &error));
@@ -349,7 +349,7 @@ static void failed_runs_do_not_block_a_corrected_scenario(Place *place, gconstpo
 static int open_fresh(Place *place, const int tried[2])
 {
     GError *error = NULL;
-    Store *store = store_open(place->directory, place->plan, NULL, true, &error);
+    Store *store = store_open(place->directory, place->plan, &(StoreOptions){ .fresh = true }, &error);
     if (!store) return strstr(error->message, "in use by another program") ? 2 : 1;
     put(store, 1);
     close(tried[1]);
@@ -386,7 +386,7 @@ static void readers_do_not_disturb_a_run(Place *place, gconstpointer unused)
     pid_t writer = fork();
     if (writer == 0) {
         for (uint64_t id = 1; id <= 40; id++) {
-            Store *store = store_open(place->directory, place->plan, NULL, false, NULL);
+            Store *store = store_open(place->directory, place->plan, &(StoreOptions){ 0 }, NULL);
             RunKey key = key_of(id);
             g_autoptr(RunResult) result = synthetic_result(id);
             if (!store || !store_put(store, &key, result, NULL)) _exit(1);
@@ -446,7 +446,7 @@ static void results_in_a_read_only_directory_can_be_read(Place *place, gconstpoi
     g_chmod(place->directory, 0555);
     answers(place, "SELECT count(*) FROM run", "1");
     g_autoptr(GError) error = NULL;
-    g_assert_null(store_open(place->directory, place->plan, NULL, false, &error));
+    g_assert_null(store_open(place->directory, place->plan, &(StoreOptions){ 0 }, &error));
     g_assert_error(error, SIM_ERROR, SIM_ERROR_FILE);
     g_chmod(place->directory, 0755);
 }

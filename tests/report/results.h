@@ -25,7 +25,7 @@ static inline void results_tear_down(Results *results, gconstpointer unused)
 static inline Samples *results_make(Results *results, void (*fill)(RunResult *result, const RunKey *key))
 {
     g_autoptr(GError) error = NULL;
-    Store *store = store_open(results->directory, results->plan, NULL, true, &error);
+    Store *store = store_open(results->directory, results->plan, &(StoreOptions){ .fresh = true }, &error);
     g_assert_no_error(error);
     for (uint64_t run = 0; run < results->plan->replications * numbering_groups(results->plan); run++) {
         g_autoptr(RunResult) result = result_new();

@@ -175,7 +175,7 @@ static void order_of_completion_leaves_no_trace(Results *results, gconstpointer 
     g_autofree char *first = export_json(forward, NULL, NULL), *csv = export_csv(forward, NULL);
     samples_free(forward);                                  /* closes the database, so that the store can open it */
     g_autoptr(GError) error = NULL;
-    Store *store = store_open(results->directory, results->plan, NULL, true, &error);
+    Store *store = store_open(results->directory, results->plan, &(StoreOptions){ .fresh = true }, &error);
     for (uint64_t run = results->plan->replications * numbering_groups(results->plan); run-- > 0; ) {
         g_autoptr(RunResult) result = result_new();
         RunKey key = numbering_key(results->plan, run);

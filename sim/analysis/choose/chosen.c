@@ -87,7 +87,7 @@ static char *chosen_text(const Choice *choice, Relocation *relocation)
 static bool store_runs(const Choice *choice, const Plan *plan, const char *directory, GError **error)
 {
     StoreOptions options = { .fresh = true, .keeps_outputs = true }; /* see clear_earlier() */
-    g_autoptr(Store) store = store_open_with(directory, plan, &options, error);
+    g_autoptr(Store) store = store_open(directory, plan, &options, error);
     if (!store)
         return false;
 

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-#include "core/table/ranges.h"
-
+/* Lists the columns among which the user must choose, because no title decides. */
 #include <math.h>
+
+#include "core/table/sheet.h"
 
 enum { COLUMNS_SHOWN = 12 };
 

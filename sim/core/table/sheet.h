@@ -250,3 +250,7 @@ bool sheet_quantity_in(Sheet *table, guint row, guint column, Unit unit, const c
 /* Reads a date, a time of day or both, as ns since 1970 or since midnight; UTC unless the cell names an offset.  Sets
  * *out to -1 if the cell is none of these.  Fails if day and month cannot be told apart by the other dates. */
 bool sheet_date(Sheet *table, guint row, guint column, SimTime *out, GError **error);
+
+/* Returns a text such as "several columns could have the values: 4 (36 to 38), 5 (1 to 3)" for the columns of numbers.
+ * `ends` are two columns to leave out, or NULL.  Returns NULL unless there are several.  Free the text. */
+char *sheet_ranges(Sheet *table, const guint *ends);

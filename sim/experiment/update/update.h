@@ -23,3 +23,11 @@ bool update_results(Writer *writer, const Plan *plan, const char *overrides, GEr
 /* Moves the figures and reports in `directory` to earlier/, and prints a note.  Exports alone are only removed.
  * `keeps_runs`: the results get further runs or other goals, so their traces stay; otherwise the user has removed them. */
 bool update_outputs(const char *directory, bool keeps_runs, GError **error);
+
+/* The key in `meta` with the number of the copy in earlier/ that has the results of the other version.  It stays until
+ * the verdict has been printed, so that an interrupted update ends with one too. */
+#define META_UPGRADED "upgraded"
+
+/* Compares the finished and failed runs with those of the copy `number`, and prints a note.  A copy that cannot be read
+ * is no error. */
+bool verdict_print(const Writer *writer, const Plan *plan, uint64_t number, GError **error);

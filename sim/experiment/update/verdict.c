@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-#include "experiment/update/verdict.h"
-
+/* Says whether an update has changed the results of another version of Banyan. */
 #include <math.h>
 
 #include "core/error.h"
@@ -10,6 +9,7 @@
 #include "experiment/outputs.h"
 #include "experiment/rows.h"
 #include "experiment/update/archive.h"
+#include "experiment/update/update.h"
 
 #define NO_ROW UINT64_MAX
 

@@ -7,7 +7,7 @@
 #include "core/spelling.h"
 #include "core/table/json.h"
 #include "core/table/probes.h"
-#include "core/table/ranges.h"
+#include "core/table/sheet.h"
 #include "dataset/pair_ends.h"
 #include "dataset/peer_lists.h"
 #include "dataset/suspects.h"

@@ -30,7 +30,7 @@ bool heartbeat_timers_find(const Scenario *scenario, HeartbeatTimers *timers)
 static double sum_timers(const Scenario *scenario, const char *section, KeyFactKind fact)
 {
     Subject subject = subject_unnamed(scenario, section);
-    if ( !subject.part->variant)
+    if (!subject.part->variant)
         return 0;
 
     double sum = 0;

@@ -9,18 +9,14 @@
 
 /* ---- values that the scenario writes ---- */
 
-static bool is_unit(const char *text)
-{
-    return !strpbrk(text, "0123456789,.");
-}
-
 static char *number_scaled(const char *text, double factor, bool whole)
 {
     char *unit, digits[G_ASCII_DTOSTR_BUF_SIZE];
     double old = g_ascii_strtod(text, &unit), value = old * factor;
     if (whole || strcmp(unit, " B") == 0 || strcmp(unit, " ns") == 0)
         value = ceil(value);
-    if (unit == text || !is_unit(unit) || !isfinite(value) || value == old)
+    bool is_one_number = unit != text && !strpbrk(unit, "0123456789,.");
+    if (!is_one_number || !isfinite(value) || value == old)
         return NULL;
     return g_strconcat(g_ascii_formatd(digits, sizeof digits, "%.15g", value), unit, NULL);
 }

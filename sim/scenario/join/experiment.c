@@ -3,9 +3,9 @@
 
 #include "core/fault.h"
 #include "scenario/join/join_private.h"
+#include "scenario/layers.h"
 #include "scenario/metrics.h"
 #include "scenario/own/own.h"
-#include "scenario/point.h"
 #include "scenario/replications.h"
 
 /* A line of one file. */

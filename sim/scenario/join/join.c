@@ -97,10 +97,9 @@ static JoinVariant variant_new(const JoinFile *file, uint32_t index)
 {
     const char *name = file->layers->variants[index];
     return (JoinVariant){ .file = file,
-                            .own = ini_section(file->layers->file, section_kind("variant"), name),
-                            .name =
-                                file->has_variants ? g_strconcat(file->name, "-", name, NULL) : g_strdup(file->name),
-                            .setting = layers_merge_written(file->layers, index, file->notes) };
+                          .own = ini_section(file->layers->file, section_kind("variant"), name),
+                          .name = file->has_variants ? g_strconcat(file->name, "-", name, NULL) : g_strdup(file->name),
+                          .setting = layers_merge_written(file->layers, index, file->notes) };
 }
 
 static void make_variants(Join *join)

@@ -77,8 +77,7 @@ static const char *unit_of(const char *of, const char *per)
         return g_str_equal(dividend->unit, "B") ? "B/s" : "1";
 
     /* Another [metric] without a unit can still be a rate. */
-    bool is_count = divisor && !is_size_or_time(divisor->unit) && !strchr(divisor->unit, '/') &&
-                    !declared_of(per);
+    bool is_count = divisor && !is_size_or_time(divisor->unit) && !strchr(divisor->unit, '/') && !declared_of(per);
     return is_count ? g_intern_string(dividend->unit) : "1";
 }
 

@@ -233,15 +233,7 @@ void making_set_defaults(Making *making, const Section *section)
 static void members_check(const NodeSet *set, const Keys *keys, uint32_t total)
 {
     const Nodes *members = &set->members;
-    NodeId largest = nodes_largest(members);
-    if (largest != NODE_NONE && largest >= total)
-        keys_fault(keys, "members", "unknown node %u; use 0 to %u", largest, total - 1);
-
-    bool drawn = members->kind == NODES_RANDOM || members->kind == NODES_COUNT;
-    if (drawn && members->count == NODE_NONE) /* a larger number is stored as this one */
-        keys_fault(keys, "members", "'%s' is out of range; use at most %u nodes", keys_value(keys, "members"), total);
-    else if (drawn && members->count > total)
-        keys_fault(keys, "members", "%u nodes selected, but there are only %u; use fewer", members->count, total);
+    fits_node_count(keys, "members", members, total);
     if (members->kind == NODES_SHARE && members->share > 0 && !node_set_size(set, total))
         keys_fault(keys, "members", "%s of %u nodes selects no node; use 0 %%, or %g %% or more",
                    keys_value(keys, "members"), total, ceil(1e4 / total) / 100);
