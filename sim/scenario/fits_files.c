@@ -194,14 +194,6 @@ static void note_delays(const Making *making, const OverlayFile *file)
     file_note(file->path, shown, "");
 }
 
-/* ---- the stakes of the nodes ---- */
-
-static void note_stakes(const Making *making, const OverlayFile *file)
-{
-    if (file->details.has_stakes && !ini_entry(making->setting, "overlay", NULL, "weights"))
-        file_note(file->path, "the stakes of the nodes are used only with 'weights = FILE' in [overlay]", "");
-}
-
 /* ---- traces ---- */
 
 static void fit_trace(const Making *making, const Part *failure)
@@ -251,10 +243,10 @@ void fits_files(Making *making)
 
     if (!scenario->latency.config)
         return;
-    if (file) {
+    if (file)
         note_delays(making, file);
-        note_stakes(making, file);
-    }
+    if (file && file->details.has_stakes && !ini_entry(making->setting, "overlay", NULL, "weights"))
+        file_note(file->path, "the stakes of the nodes are used only with 'weights = FILE' in [overlay]", "");
 
     if (!scenario_network(scenario)->places || making_has_column(making, "network", "placement"))
         return;

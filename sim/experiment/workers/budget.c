@@ -27,13 +27,9 @@ static char *place_of(const Plan *plan, uint32_t index, const Burden *burden)
     const Point *point = &plan->points[index % plan->point_count];
     g_autoptr(Ini) setting = layers_merge(plan->layers, index / plan->point_count, point->values, ignored);
 
-    int line = 1;
-    for (guint i = 0; i < setting->sections->len; i++) {
-        const Section *section = setting->sections->pdata[i];
-        const Entry *entry = section_entry(section, burden->key);
-        if (strcmp(section->title, title) == 0)
-            line = entry ? entry->line : section->line;
-    }
+    const Section *section = ini_section(setting, section_kind(burden->section), burden->name);
+    const Entry *entry = section ? section_entry(section, burden->key) : NULL;
+    int line = entry ? entry->line : section ? section->line : 1;
 
     if (!line)
         return g_strdup_printf("--set: [%s] %s", clean, burden->key);

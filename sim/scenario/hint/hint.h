@@ -53,3 +53,13 @@ const SectionKind *model_guess_section(const char *word);
 
 /* Adds notes about surprising defaults to a plan without errors.  `settings` has the merged Ini of each scenario. */
 void note_defaults(Plan *plan, const GPtrArray *settings);
+
+/* ---- key_types.c ---- */
+
+/* Returns a JSON list with one object per override; free it.  NULL only if the files cannot be read or joined.
+ *
+ *     "unit"      of a bare number: "s", "B", "bit/s", "/s" or ""
+ *     "list"      true if the type allows a list as one value; if the value has a comma, also that it has no error
+ *     "of_file"   true if the section of the file names a kind that has this key
+ */
+char *key_types_json(char *const *paths, const char *const *overrides, GError **error);

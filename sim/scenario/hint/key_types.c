@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-#include "scenario/hint/key_types.h"
-
+/* Tells the Python package what the keys of --set take, so that it can write numbers and lists for them. */
 #include <string.h>
 
 #include "core/fault.h"
 #include "core/path.h"
+#include "scenario/hint/hint.h"
 #include "scenario/join/join.h"
 #include "scenario/make.h"
 #include "scenario/normalize.h"
