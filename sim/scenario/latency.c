@@ -4,6 +4,7 @@
 
 #include "core/suggest.h"
 #include "core/value_hint.h"
+#include "scenario/defaults/supply.h"
 #include "scenario/make.h"
 
 static bool is_distribution(const char *name)
@@ -23,6 +24,18 @@ static const Variant *latency_variant(const char *text, char **inner)
     g_free(*inner);
     *inner = g_strdup(text);
     return category_find(category, "distribution", NULL);
+}
+
+/* Returns the defaults that stored runs had for the arguments, as an array of Supplied. */
+static GArray *restored_arguments(const Making *making, const Variant *variant)
+{
+    GArray *restored = g_array_new(FALSE, FALSE, sizeof(Supplied));
+    for (const Param *param = variant->params; param && param->type; param++) {
+        Supplied one = { .param = param, .value = stored_argument(making->context.stored, param) };
+        if (one.value)
+            g_array_append_val(restored, one);
+    }
+    return restored;
 }
 
 void making_latency(Making *making)
@@ -48,7 +61,10 @@ void making_latency(Making *making)
         else keys_fault(keys, "latency", "unknown network or distribution '%s'%s", name, hint);
         return;
     }
+
+    g_autoptr(GArray) restored = restored_arguments(making, variant);
     making->scenario->latency.name = "network";
     part_fill(&making->scenario->latency, making->parts, &(PartSource){
-        .variant = variant, .kind = section_kind("network"), .keys = keys, .call = "latency", .inner = inner });
+        .variant = variant, .kind = section_kind("network"), .keys = keys, .call = "latency", .inner = inner,
+        .supplied = { (const Supplied *)(const void *)restored->data, restored->len } });
 }

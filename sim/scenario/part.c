@@ -84,6 +84,19 @@ static char *identity(const PartSource *source)
     return g_string_free(id, FALSE);
 }
 
+/* Reads the arguments of a call.  Supplied values replace their defaults. */
+static void call_fill(const PartSource *source, const Keys *keys, void *config)
+{
+    const Param *declared = source->variant->params;
+    g_autoptr(GArray) params = g_array_new(TRUE, FALSE, sizeof(Param)); /* the zeros at its end are PARAM_END */
+    for (const Param *param = declared; source->supplied.count && param->type; param++)
+        g_array_append_val(params, *param);
+    for (guint i = 0; i < source->supplied.count; i++)
+        g_array_index(params, Param, source->supplied.list[i].param - declared).fallback = source->supplied.list[i].value;
+
+    params_fill_call(params->len ? &g_array_index(params, Param, 0) : declared, source->inner, keys, source->call, config);
+}
+
 static void *config_make(const PartSource *source, Faults *faults)
 {
     const Variant *variant = source->variant;
@@ -93,9 +106,12 @@ static void *config_make(const PartSource *source, Faults *faults)
     /* It is the kind that requires a missing key, and a variant may have chosen it far from the section. */
     bool is_mesh = g_strcmp0(keys_value(source->keys, "mesh"), variant->name) == 0;
     g_autoptr(Keys) keys = keys_anchored_at(source->keys, is_mesh ? "mesh" : "kind");
-    if (source->call) params_fill_call(variant->params, source->inner, keys, source->call, config);
-    else params_fill(variant->params, keys, config);
-    defaults_apply(source->supplied, keys, config);
+    if (source->call) {
+        call_fill(source, keys, config);
+    } else {
+        params_fill(variant->params, keys, config);
+        defaults_apply(source->supplied, keys, config);
+    }
     if (faults_reports(faults) == before && variant->check) variant->check(config, keys);
 
     if (faults_reports(faults) == before) return config;

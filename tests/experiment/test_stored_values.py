@@ -129,13 +129,19 @@ def test_former_arguments():
              "[overlay]\nkind = chain\nnodes = 10\n[protocol]\nkind = flood\n[workload news]\nkind = publish\n")
     inside = 4 * 8 + 4 * 12
 
-    run(write("s.ini", chain.format("")), "-j1")
-    equal(ask("why", "out", "-j1", "--node", 9)["story"]["latency_ms"], 60 + inside,
-          "nodes at one place have the latency on the diagonal")
+    def latency():
+        return ask("why", "out", "-j1", "--node", 9)["story"]["latency_ms"]
 
-    run(write("s.ini", chain.format(", diagonal = ignore")), "-j1")
-    alter("out", version="1.9.0", scenario=chain.format(""))
-    names_no_cause("results without these latencies are not explained by other runs", "out")
+    run(write("s.ini", chain.format("")), "-j1")
+    equal(latency(), 60 + inside, "nodes at one place have the latency on the diagonal")
+    equal(json.loads(meta("out", "fallbacks"))["network matrix"]["diagonal"], "use", "the results have this default")
+
+    for ran, written, expected in ("ignore", "", 60), ("use", ", diagonal = use", 60 + inside):
+        run(write("s.ini", chain.format(f", diagonal = {ran}")), "-j1")
+        alter("out", version="1.9.0", scenario=chain.format(written))
+        with contextlib.closing(sqlite3.connect("out/results.db")) as database, database:
+            database.execute("DELETE FROM meta WHERE key = 'fallbacks'")
+        equal(latency(), expected, f"why repeats them with diagonal = {ran}")
 
 
 def test_other_drain():

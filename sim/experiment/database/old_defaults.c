@@ -16,6 +16,7 @@ static const struct {
     { "scenario", "replications", "10", NULL },
     { "scenario", "ties", "by-number", NULL },
     { "network", "crashed-nodes", "reset", NULL },
+    { "network matrix", "diagonal", "ignore", NULL },
     { "overlay", "join", "0 s", "0.7.0" },
     { "overlay file", "numbers", "position", NULL },
     { "overlay nice", "heartbeat", "5 s", NULL },

@@ -44,7 +44,7 @@ static FormerDefault former_default(const char *table, const char *key, const ch
     FormerDefault former = { .value = g_intern_string(value) };
     if (type && !words[1])
         former.param = params_find(type->params, key);
-    else if (type && type->kind && (former.kind = category_find(category_of(words[0]), words[1], NULL)))
+    else if (type && category_of(words[0]) && (former.kind = category_find(category_of(words[0]), words[1], NULL)))
         former.param = params_find(former.kind->params, key);
     return former;
 }
@@ -122,7 +122,7 @@ static const char *stored_fallback(const StoredValues *stored, const Section *se
 {
     for (guint i = 0; stored && i < stored->former->len; i++) {
         const FormerDefault *former = &g_array_index(stored->former, FormerDefault, i);
-        if (former->param == param && belongs_to(former, section))
+        if (former->param == param && (!section || belongs_to(former, section)))
             return former->value;
     }
     return NULL;
@@ -132,6 +132,11 @@ const char *stored_value(StoredRow row, const Section *section, const Param *par
 {
     const char *derived = text_of(json_child(derived_of(row), section->title), param->name);
     return derived ? derived : stored_fallback(row.values, section, param);
+}
+
+const char *stored_argument(StoredRow row, const Param *param)
+{
+    return stored_fallback(row.values, NULL, param);
 }
 
 static void entry_supply(Section *section, const char *key, const char *value)
@@ -213,6 +218,20 @@ static char *table_name(const Section *section, const Param *param)
     return g_strjoin(" ", section->kind, is_of_mesh ? words.mesh->name : words.variant->name, NULL);
 }
 
+static void fallback_add(JsonObject *all, const char *table, const Param *param, const char *former)
+{
+    json_object_set_string_member(object_at(all, table), param->name, former ? former : param->fallback);
+}
+
+/* Adds the arguments of `latency`, as the keys of a kind of [network]. */
+static void arguments_add(JsonObject *all, const Variant *network, StoredRow row)
+{
+    g_autofree char *table = g_strconcat("network ", network->name, NULL);
+    for (const Param *param = network->params; param && param->type; param++)
+        if (param->fallback)
+            fallback_add(all, table, param, stored_argument(row, param));
+}
+
 static void fallbacks_add(JsonObject *all, const Section *section, StoredRow row)
 {
     Vocabulary words = section_vocabulary(section);
@@ -222,12 +241,11 @@ static void fallbacks_add(JsonObject *all, const Section *section, StoredRow row
         if (!param->fallback)
             continue;
 
-        g_autofree char *table = table_name(section, param);
-
         /* What a rule has derived is in plan_supplied_json(). */
         const char *value =
             key_default(param) ? stored_fallback(row.values, section, param) : stored_value(row, section, param);
-        json_object_set_string_member(object_at(all, table), param->name, value ? value : param->fallback);
+        g_autofree char *table = table_name(section, param);
+        fallback_add(all, table, param, value);
     }
 }
 
@@ -240,6 +258,10 @@ char *plan_fallbacks_json(const Plan *plan)
         uint32_t point = i % plan->point_count;
         g_autoptr(Ini) setting = layers_merge(plan->layers, variant, plan->points[point].values, NULL);
         (void)ini_add_implied(setting);
+
+        const Variant *network = plan->scenarios[i]->latency.variant;
+        if (network && g_hash_table_add(seen, g_strconcat("latency ", network->name, NULL)))
+            arguments_add(all, network, plan_stored_row(plan, variant, point));
 
         for (guint s = 0; s < setting->sections->len; s++) {
             const Section *section = setting->sections->pdata[s];

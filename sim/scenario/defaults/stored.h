@@ -31,6 +31,9 @@ bool stored_has_derived(StoredRow row);
 /* Returns the value that a key had without a line of its own, interned; NULL stands for its Param.fallback. */
 const char *stored_value(StoredRow row, const Section *section, const Param *param);
 
+/* The same for an argument of `latency` in [network]. */
+const char *stored_argument(StoredRow row, const Param *param);
+
 /* Adds these values to merged settings, with LAYER_SUPPLIED. */
 void stored_values_add(StoredRow row, Ini *setting);
 
