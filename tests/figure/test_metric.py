@@ -85,7 +85,7 @@ def sweep():
           "a terminal gets all figures")
     check(any(line.startswith("spread.svg") and "distribution of the latency" in line for line in screen.splitlines()),
           "each with what it shows", screen)
-    own = next(line for line in screen.splitlines() if line.startswith("own.svg"))
+    own = " ".join(screen.partition("own.svg")[2].partition(".svg")[0].split())
     check("per byte delivered versus" in own, "and the axes of the user's own", screen)
 
     text("plot", "out", "--metric", "bytes_per_byte,connected_least")
