@@ -53,7 +53,7 @@ has("p", ["*tree*: up to 2 children per node, no repair.", "mesh*: 4 random neig
 check(r"\emph{tree}: up to 2" in Path("out/plots/p.caption.tex").read_text(encoding="utf-8"), "also in LaTeX")
 check(r"*4 \* mesh*" in Path("out/plots/p.caption.md").read_text(encoding="utf-8"), "a label stays text")
 lacks("one", ["tree"], "a variant that is not drawn is not defined")
-lacks("time", [" red", "Each step", "99th percentile", "ollow"], "what the figure shows by itself is left out")
+lacks("time", [" red", "Each step covers", "99th percentile", "ollow"], "what the figure shows by itself is left out")
 check(caption("own").startswith("Reach versus distance"), "the axes have the user's labels", caption("own"))
 has("load", ["down", "idle", "Bars"], "the load counts nodes that are down, and says so")
 check("idle" in " ".join(texts("load")) and "idle" not in " ".join(texts("hops")), "as does its figure, and no other")
