@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Do the 95 % intervals hold the true mean, unless Banyan says that the runs are too few?
 
-coverage/truth.csv has the means of 5,000 runs, and says whether a scenario's intervals are fine without a note.
+coverage/record writes the values of 5,000 runs to truth.csv, which also says whose intervals are fine without a note.
 With "-m slow" each scenario gets 100 seeds of 10, 20 and 50 runs.  Else one experiment shows whether the note comes."""
 import csv
 import json

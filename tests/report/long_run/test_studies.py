@@ -19,7 +19,7 @@ from lab import HERE, SLOW, check, end, query, write
 from long_runs import (Goal, check_wrong, finished, goal_section, long_mean, long_run, long_share, most_wrong, output,
                        read_goals, truth_of_goal)
 
-LONG, TRIALS, RUNS = (1000, 30, 10) if SLOW else (100, 3, 10)
+LONG, TRIALS, RUNS = 1000, 30 if SLOW else 3, 10
 GENERATED = 16
 RIGHT_ORDERS_OF_1_7 = 2207  # that this judge finds in the answers of release 1.7.0 for studies/
 
