@@ -10,6 +10,7 @@ import numbers
 import re
 from typing import Any, Callable, Iterable, Mapping
 
+
 def _text(value: object, unit: str) -> str:
     if isinstance(value, bool):
         return "yes" if value else "no"
@@ -18,6 +19,7 @@ def _text(value: object, unit: str) -> str:
     if value is None:
         return "off"
     return f"{value} {unit}".rstrip() if isinstance(value, numbers.Real) else f"{value}"
+
 
 class _Setting:
     def __init__(self, key: str, value: Any) -> None:
@@ -37,16 +39,20 @@ class _Setting:
     def needs_type(self) -> bool:
         return self.is_list or any(isinstance(one, numbers.Real) and not isinstance(one, bool) for one in self.values)
 
+
 def _find_section(scenario: str, name: str) -> re.Match[str] | None:
     return re.search(rf"^[ \t]*\[\s*{name}\s*\].*?(?=^[ \t]*\[|\Z)", scenario, re.M | re.S | re.I)
 
+
 def _key_of(line: str) -> str:
     return re.split("[=:]", line)[0].strip()
+
 
 def written_keys(scenario: str, section: str) -> set[str]:
     """Return the keys that a section without a name has, in lower case."""
     found = _find_section(scenario, section)
     return {_key_of(line).lower() for line in found[0].split("\n")} if found else set()
+
 
 def with_keys(scenario: str, section: str, keys: Mapping[str, str]) -> str:
     """Return the scenario with these keys in a section.  They replace the keys that are there already."""
@@ -60,6 +66,7 @@ def with_keys(scenario: str, section: str, keys: Mapping[str, str]) -> str:
     kept = [line for line in found[0].rstrip().split("\n") if _key_of(line) not in keys]
     return scenario[:found.start()] + "\n".join([*kept, *lines, ""]) + scenario[found.end():]
 
+
 def without_keys(scenario: str, section: str, keys: set[str]) -> str:
     """Return the scenario without these keys of a section.  The other lines keep their numbers."""
     found = _find_section(scenario, section)
@@ -68,6 +75,7 @@ def without_keys(scenario: str, section: str, keys: set[str]) -> str:
 
     lines = ["" if _key_of(line).lower() in keys else line for line in found[0].split("\n")]
     return scenario[:found.start()] + "\n".join(lines) + scenario[found.end():]
+
 
 class Settings:
     def __init__(self, given: Mapping[str, object] | Iterable[str]) -> None:
