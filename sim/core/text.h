@@ -14,6 +14,7 @@ typedef struct {
     gsize size;                 /* size of the text in bytes, without the NUL */
     char *next;                 /* start of the next line; NULL after the last */
     unsigned line;              /* number of the current line, from 1 */
+    bool was_yaml;              /* `data` is JSON made from YAML, in which a merge key can repeat members */
 } Text;
 
 #define TEXT_NOT_UTF8 \

@@ -122,6 +122,8 @@ for what, value, first, note in [
 selects(document([{"targets": ["a"], "labels": {"job": "x"}}, {"targets": ["b"], "labels": {"job": "y"}}]),
         {"job = y": "b"})
 reads("anchors", write("t.yaml", "defaults: &d {zone: z}\nnodes:\n- {<<: *d, host: a}\n- {<<: *d, host: b}\n"), 2, "a")
+selects(write("t.yaml", "hosts:\n  a: &d {zone: x}\n  b: {<<: *d, zone: y}\n  c: {zone: z, <<: *d}\n"),
+        {"zone = x": "a", "zone = y": "b", "zone = z": "c"})
 
 # ---- what is ambiguous is refused, and the advice works ----
 for what, value, offered, rows in [
