@@ -61,6 +61,20 @@ static const Param params[] = {
     PARAM_END
 };
 
+/* Some programs fill the diagonal with a number such as 9999, so that no place is its own nearest neighbor. */
+static bool diagonal_is_placeholder(const Config *config)
+{
+    size_t count = (size_t)config->rows * config->rows, step = config->rows + 1;
+    SimTime shortest = SIM_NEVER;
+    for (size_t i = 0; i < count; i += step)
+        shortest = MIN(shortest, config->cells[i]);
+
+    for (size_t i = 0; i < count; i++)
+        if (i % step && config->cells[i] >= shortest)
+            return false;
+    return config->rows > 1;
+}
+
 /* Converts the values of the file to one-way latencies in ns.  Returns false if a latency is above 36 years. */
 static bool convert(Config *config, const Latencies *l, double factor)
 {
@@ -78,6 +92,8 @@ static bool convert(Config *config, const Latencies *l, double factor)
     g_autofree char *name = g_path_get_basename(config->path);
     config->notes = g_strdup_printf("%s: %s", name, l->notes->str);
     if (l->zeros) file_note(config->path, "a 0 is read as missing; " PROBE_KEEP_ZEROS, "");
+    if (count && diagonal_is_placeholder(config))
+        file_note(config->path, "the diagonal is above all other latencies; if it is a placeholder, add diagonal = ignore", "");
     return true;
 }
 

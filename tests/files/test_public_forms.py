@@ -99,6 +99,13 @@ def no_link():
     says(0, "not read as an adjacency matrix", "a list of links gets a warning", "check", costs("no-link = 9999"))
 
 
+def placeholders_on_the_diagonal():
+    matrix = ",a,b,c\na,{0},2,5\nb,2,{0},3\nc,5,3,{0}\n"
+    says(0, "add diagonal = ignore", "9999 within a place gets a note", "check",
+         chain_over("m.csv", matrix.format(9999)))
+    is_silent("diagonal", "an ordinary latency gets none", chain_over("m.csv", matrix.format(5)))
+
+
 def chosen_states():
     def log(title, first, second):
         write("log.csv", f"Start,End,{title},Host\n0,10,{first},a\n40,50,{second},b\n90,100,{first},a b\n")
@@ -116,7 +123,7 @@ def chosen_states():
     says(0, "the trace has 3 nodes", "dashes in place of units, also in a square table", "check", "s.ini")
 
 
-for test in second_headers, units_of_matrices, nested_rows, no_link, chosen_states:
+for test in second_headers, units_of_matrices, nested_rows, no_link, placeholders_on_the_diagonal, chosen_states:
     test()
 
 says(0, "nodes 3 links 2", "the keywords of DOT ignore case", "topology",
