@@ -46,6 +46,15 @@ for keys, own, other in CASES:
     status, said = notes(keys.format(own))
     check(status == 0 and "unit of the scenario" not in said, f"no note with {own}", said)
 
+write("shouted.csv", "SOURCE,TARGET,BANDWIDTH_MBPS\na,b,10\n")
+write("shouted-hosts.csv", "HOST,UPLOAD_MBPS\na,10\nb,10\nc,10\n")
+for keys in ("[overlay] kind = file; path = shouted.csv; [network] link-bandwidth = link(BANDWIDTH_MBPS{})",
+             "[overlay] node-table = shouted-hosts.csv; [network] upload = column(UPLOAD_MBPS{})"):
+    for unit in "", ", Mbit/s":
+        status, said = notes(keys.format(unit))
+        check(status == 0 and ("is read as Mbit/s" in said) != bool(unit), f"MBPS can be bytes: {keys.format(unit)}",
+              said)
+
 # REPETITA has kbit/s and microseconds, so 1 kB takes 1 ms + 0.5 ms.
 ADVICE = "latency = link(delay, us)", "link-bandwidth = link(bw, kbit/s)"
 for line in ADVICE:

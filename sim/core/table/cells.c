@@ -161,6 +161,10 @@ bool sheet_quantity_in(Sheet *table, guint row, guint column, Unit unit, const c
     else if (bare)
         default_unit = title_unit(table->titles[column], unit);
 
+    g_autofree char *doubt = bare && !chosen ? title_bits_note(table->titles[column], unit) : NULL;
+    if (doubt)
+        sheet_note(table, "%s", doubt);
+
     if (found && unit != UNIT_SHARE && *numeral.plain != '-') {
         *out = fast_strtod(numeral.plain) * unit_size(table, default_unit ? default_unit : numeral.rest, unit);
         if (*out > 0 && isfinite(*out))

@@ -36,3 +36,11 @@ void sheet_note_unit(Sheet *table, const char *title, Unit kind, double used_siz
     if (note)
         sheet_note(table, "%s", note);
 }
+
+char *title_bits_note(const char *title, Unit kind)
+{
+    const char *unit = kind == UNIT_BANDWIDTH && strstr(title, "BPS") ? title_unit(title, kind) : NULL;
+    if (!unit || !strstr(unit, "bit"))
+        return NULL;
+    return g_strdup_printf("the title '%s' is read as %s; for bytes, write Bps in place of BPS", title, unit);
+}

@@ -17,4 +17,7 @@ char *title_unit_conflict(const char *title, Unit kind, double used_size);
 /* Adds that note to a table. */
 void sheet_note_unit(Sheet *table, const char *title, Unit kind, double used_size);
 
+/* Returns the note that a title such as UPLOAD_MBPS is read as bits; NULL for other titles.  Free the text. */
+char *title_bits_note(const char *title, Unit kind);
+
 #define TITLE_UNIT_CONFLICT "the title '%s' says %s, but the unit of the scenario is used"

@@ -129,11 +129,12 @@ static void note_bare_losses(const Reader *reader)
     file_note(reader->draft->text->file, shown, "");
 }
 
-static void note_overridden_title(const Reader *reader)
+static void note_unit_of_title(const Reader *reader)
 {
     const LinkQuantity *quantity = reader->quantity;
-    g_autofree char *note =
-        title_unit_conflict(quantity->column, quantity->kind, unit_size_of(quantity->unit, quantity->kind));
+    g_autofree char *note = quantity->unit ? title_unit_conflict(quantity->column, quantity->kind,
+                                                                 unit_size_of(quantity->unit, quantity->kind))
+                                           : title_bits_note(quantity->column, quantity->kind);
     g_autofree char *shown = note ? error_text(note) : NULL;
     if (shown)
         file_note(reader->draft->text->file, shown, "");
@@ -158,7 +159,7 @@ bool draft_keep_quantity(Draft *draft, const LinkQuantity *quantity)
     }
     if (reader.largest_bare > 0)
         note_bare_losses(&reader);
-    note_overridden_title(&reader);
+    note_unit_of_title(&reader);
     if (draft->is_matrix)
         file_note(draft->text->file,
                   "in a matrix, 0, negative numbers and empty cells mean no link; for links without a loss or limit, "
