@@ -55,9 +55,11 @@ static bool same_origin(char *const *first, char *const *other, GError **error)
     if (strcmp(first[HASH], other[HASH]) == 0 && !*replaced) return true;
     g_autofree char *difference =
         settings_difference(first[SCENARIO], first[OVERRIDES], other[SCENARIO], other[OVERRIDES]);
+    bool has_equal_files = first[INPUTS] && g_strcmp0(first[INPUTS], other[INPUTS]) == 0;
+    const char *reason = has_equal_files ? ": compare the order of their lines, and their sections without keys"
+                                         : ": an input file of the scenario has changed";
     return error_set(error, SIM_ERROR_RESULT, "%s and %s have different settings%s%s", first[PATH], other[PATH],
-                     *difference ? " (- first, + second):\n" : ": an input file of the scenario has changed",
-                     difference);
+                     *difference ? " (- first, + second):\n" : reason, difference);
 }
 
 /* Checks that no run of `source` is in `db`. */

@@ -26,6 +26,12 @@ shows 2 'runs are also in an earlier file, for example tree' "sources with the s
 [ ! -e twice/results.db ] && [ -z "$(ls twice)" ]; outcome $? "refused sources leave no file"
 "$BANYAN" run two.ini -o other --set overlay.nodes=41 --set scenario.first-replication=9 --replications 1 --format none
 shows 2 '\+ --set overlay.nodes=41' "other settings are refused and listed" "$BANYAN" merge a other -o mixed
+for variants in 'x y' 'y x'; do
+    two_variants 'replications = 1' | sed '/^\[variant/,$d' > order.ini
+    for name in $variants; do printf '[variant %s]\noverlay.kind = star\nprotocol.kind = flood\n' "$name"; done >> order.ini
+    "$BANYAN" run order.ini -o "order-${variants% *}" --format none 2> err
+done
+shows 2 'compare the order' "no input file is blamed for another order" "$BANYAN" merge order-x order-y -o mixed
 shows 2 'exists already' "existing results are not overwritten" "$BANYAN" merge a b -o joined
 shows 2 'output directory missing; add -o DIR' "the output directory is required" "$BANYAN" merge a b
 shows 2 'file not found' "missing results are an error" "$BANYAN" merge a nowhere -o gone
