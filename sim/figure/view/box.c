@@ -40,8 +40,7 @@ static void fit_axis(Rows *rows, const Quantity *quantity)
     }
 
     marks_add(rows->frame.guides, rows->samples, rows->ask, quantity_metric(quantity), axis, true);
-    if (!axis->wish.range_key)
-        marks_extend(rows->frame.guides, axis, true, &shown);
+    marks_extend(rows->frame.guides, axis, true, &shown);
 
     double start = shown.least / LOG_AXIS_MARGIN;
     axis->zero = log && shown.least == 0 && shown.most > 0 && !axis->wish.range_key;

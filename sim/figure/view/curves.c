@@ -229,8 +229,7 @@ static void fit_y(PlotCurves *chart, PlotSheet *sheet)
         all.most = fmin(all.most, 100);
     if (chart->y.is_share && chart->kind == CURVES_TIME && !chart->y.wish.range_key && chart->y.wish.scale != AXIS_LOG)
         all.least = fmin(all.least, fmax(means.least - FLOOR_ROOM * (means.most - means.least), 0));
-    if (!chart->y.wish.range_key)
-        marks_extend(chart->guides, &chart->y, false, &all);
+    marks_extend(chart->guides, &chart->y, false, &all);
 
     bool wide = means.least > 0 && means.most > VIEW_LOG_SCALE_RATIO * means.least;
     bool is_log = chart->y.wish.scale == AXIS_AUTO ? wide && !chart->y.is_share : chart->y.wish.scale == AXIS_LOG;

@@ -201,8 +201,7 @@ static void set_axes(PlotCurves *chart, PlotSheet *sheet)
     marks_add(chart->guides, chart->samples, chart->ask, "", &chart->y, false);
 
     Extent shares = curves_extent(chart, EXTENT_MEANS, chart->y.scale.factor);
-    if (!chart->y.wish.range_key)
-        marks_extend(chart->guides, &chart->y, false, &shares);
+    marks_extend(chart->guides, &chart->y, false, &shares);
     axis_span(&chart->y, 0, axis_end(shares.most), false, &shares, sheet, chart->samples);
     if (!chart->y.wish.range_key && !chart->y.log)
         chart->y.step = chart->y.high / 2;

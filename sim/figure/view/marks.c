@@ -198,6 +198,9 @@ void marks_add(GArray *guides, Samples *samples, const PlotAsk *ask, const char 
 
 void marks_extend(const GArray *guides, const PlotAxis *axis, bool vertical, Extent *values)
 {
+    if (axis->wish.range_key)
+        return;
+
     const Extent data = *values;
     for (guint i = 0; i < guides->len; i++) {
         const FrameGuide *guide = guide_at(guides, i);

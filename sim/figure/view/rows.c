@@ -165,8 +165,7 @@ static void finish_means(Rows *rows, const GArray *means, bool prefers_log)
                     rows->interval ? "horizontal lines" : NULL);
 
     marks_add(rows->frame.guides, rows->samples, rows->ask, rows->ask->y, axis, true);
-    if (!axis->wish.range_key)
-        marks_extend(rows->frame.guides, axis, true, &rows->extent);
+    marks_extend(rows->frame.guides, axis, true, &rows->extent);
     if (rows->ask->bars)
         axis_fit_bars(axis, &rows->extent, rows->sheet, rows->samples);
     else

@@ -226,8 +226,7 @@ static PlotSheet *draw_tradeoff(Samples *samples, const PlotAsk *ask, const Plot
 
     Extent extent = curves_extent(&chart, EXTENT_X, chart.x.scale.factor), marked = extent;
     marks_add(chart.guides, samples, ask, ask->x, &chart.x, true);
-    if (!chart.x.wish.range_key)
-        marks_extend(chart.guides, &chart.x, true, &marked);
+    marks_extend(chart.guides, &chart.x, true, &marked);
     if (plain && chart.x.wish.scale == AXIS_LOG) /* whole decades would crowd the marks even more */
         axis_span(&chart.x, marked.least_positive / LOG_MARGIN, marked.most * LOG_MARGIN, true, &marked, sheet,
                   samples);

@@ -118,7 +118,8 @@ bool marks_are_automatic(const PlotAsk *ask);
 void marks_add(GArray *guides, Samples *samples, const PlotAsk *ask, const char *metrics, const PlotAxis *axis,
                bool vertical);
 
-/* Adds the lines across this axis to `values`, if the scenario names them or the axis grows only a little. */
+/* Adds the lines across this axis to `values`, if the scenario names them or the axis grows only a little.  With a
+ * written range it adds none, because a line outside the range is no clipped value. */
 void marks_extend(const GArray *guides, const PlotAxis *axis, bool vertical, Extent *values);
 
 /* Tells the user which lines of the scenario are not among `guides`.  marks_finish() does so unless ask->stacked. */

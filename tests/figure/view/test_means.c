@@ -45,6 +45,8 @@ static const FigureCase differences[] = {
     { "runs are paired", DIFFERENCE "19 30 41",
       "value: 10; low: 7.51586; high: 12.48414; xmin: -0.99873; xmax: 14; says b minus a; says b worse; "
       "says 3 runs; says filled mark is; omits Holm; omits no such correction" },
+    { "a line beyond a range is no clipped value", DIFFERENCE "19 30 41; marks = far 90; y-range = 0 .. 20",
+      "says (outside; omits Some values" },
     { "several variants", DIFFERENCE "19 30 41; row c; messages: 4 15 26",
       "value: 10 -5; says difference to a; says up to 2 comparisons; says no such correction; omits chance" },
     { "the correction can undo an interval", DIFFERENCE "12 23 34; row c; messages: 9 20 31", "says chance" },

@@ -36,6 +36,9 @@ static const FigureCase values[] = {
 
 static const FigureCase notes[] = {
     { "one run", RUNS(cdf, messages) "1", "says One run; says no distribution" },
+    { "a line beyond a range is no clipped value",
+      RUNS(cdf, delivery_ratio) "0.91 1; marks = low 10 %; x-range = 50 % .. 100 %",
+      "says (outside; omits Some values" },
     { "six rows lack a run", RUNS(cdf, messages) "1 2" SIX(LACKS), "says : 1 of 2 (b); says 1 of 2 (g).; omits more" },
     { "further ones are counted", RUNS(cdf, messages) "1 2" SIX(LACKS) LACKS(h), "says in 1 more; omits 2 (h)" },
     { "six rows have bounds", GAPS SIX(OPEN), "draws only lower bounds: b" },
