@@ -99,7 +99,7 @@ const Family families[] = {
         ROW("protocol.wait", "1 H"),
         ROW("protocol.keep", "1 h"),
         ROW("protocol.probability", "*-, 3 %, 10 %, 30 %"),
-        ROW("protocol.discover", "16 P")) },
+        ROW("protocol.discover", "overlay.refine")) },
 
     { "plumtree", "plumtree", FAMILY_PLAIN, KEYS(
         MESHES("random-regular, *hyparview", "3, *4, 6, 8"),
