@@ -102,6 +102,16 @@ def false_positives():
     check("wrongly" in shown, "and the number of their victims", shown)
 
 
+def counts_end_at_zero():
+    use("replications = 3; [network]; latency = 10 ms; loss = 1 %; [overlay]; kind = kary-tree; arity = 2; nodes = 20; "
+        "[protocol]; kind = flood; [workload w]; kind = publish; publications = 5; "
+        "[expect e]; metric = dropped_loss; op = le; value = 1")
+    low, high = estimate("dropped_loss")["ci95"]
+    shown = screen()
+    ends = re.findall(r"dropped_loss is (\S+) to", shown)
+    check(low < 0 and high > 1 and ends == ["0"], "the note on an unproven goal has no negative count", shown)
+
+
 def runs_for_goals():
     """Without a miss, a goal g needs EVENTS / (1 - g) receivers in all runs.  The smaller mesh needs more runs."""
     for goal in 0.9995, 0.9997, 0.9999:
@@ -121,5 +131,6 @@ two_parents()
 equal_runs()
 narrow_intervals()
 false_positives()
+counts_end_at_zero()
 runs_for_goals()
 end()

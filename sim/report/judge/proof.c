@@ -256,7 +256,10 @@ static char *reason_text(const Expect *expect, const Doubt *doubt)
     if (doubt->runs_needed > 0)
         return delivery_support_text(observed, goal->value, 0);
 
-    g_autofree char *low = digits_format("%.15g", expectation_rounded(goal, observed->low, 4));
+    /* As in the tables, the interval ends at 0 if no run is negative, unless its part below 0 causes the doubt. */
+    bool ends_at_zero = observed->low < 0 && observed->least >= 0 &&
+                        expectation_holds(goal, 0) == expectation_holds(goal, observed->low);
+    g_autofree char *low = digits_format("%.15g", ends_at_zero ? 0 : expectation_rounded(goal, observed->low, 4));
     g_autofree char *high = digits_format("%.15g", expectation_rounded(goal, observed->high, 4));
     return g_strdup_printf("the 95 %% confidence interval of %s is %s to %s",
                            doubt->verdict.is_of_share ? "the share in time" : expect->metric, low, high);
