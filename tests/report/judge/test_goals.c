@@ -126,7 +126,8 @@ static const struct {
     { GOAL(latency_p99_ms, le, 9), "row b; latency_p99_ms: 5; delivery_ratio: 0.98", true, "only 98 %" },
 
     /* The whole interval must meet any inequality.  This one is 20 ± 4.303 × 10 / √3. */
-    { GOAL(messages, le, 44), WIDE, true, "-4.841 to 44.84" },
+    { GOAL(messages, le, 44), WIDE, true, "is 0 to 44.84" },
+    { GOAL(messages, within, 0..45), WIDE, true, "-4.841 to 44.84" },
     { GOAL(messages, le, 45), WIDE, true, NULL },
     { GOAL(messages, lt, 44), WIDE, true, "not proven" },
     { GOAL(messages, gt, 1), WIDE, true, "not proven" },
