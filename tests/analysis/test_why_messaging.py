@@ -171,6 +171,23 @@ def acknowledgement_timeout():
     check("closed" not in banyan("why", file, "--set=consumer.c.prefetch=2").stderr, "no note without a timeout")
 
 
+def another_version():
+    """Each row is repeated with its own settings."""
+    rows = "[variant near]\n[variant far]\nnetwork.latency = 20 ms\n[sweep]\nfailure.outage.recover-after = 2 s, 5 s\n"
+    run(write("s.ini", CALLS + rows), "-j", 1)
+    wanted = ask("why", "out", "-j", 1)
+
+    def alter(sql):
+        with contextlib.closing(sqlite3.connect("out/results.db")) as db:
+            db.executescript(sql)
+
+    alter("UPDATE meta SET value = '2.9.0' WHERE key = 'version'")
+    equal(ask("why", "out", "-j", 1), wanted, "results of another version get the same answer if they can be repeated")
+
+    alter("UPDATE metric SET value = value + 1 WHERE name = 'rpc_deadline_exceeded'")
+    says(2, "differs from the stored run", "and none otherwise", "why", "out", "-j", 1)
+
+
 consumer_crashes()
 loss()
 drops()
@@ -179,4 +196,5 @@ server_queue()
 full_queue()
 long_times()
 acknowledgement_timeout()
+another_version()
 end()

@@ -23,6 +23,7 @@ def saved_forms(content):
     yield "TABs", rows(content.replace(" : ", ":").replace(" ", "\t "))
     yield "empty cells", rows("".join(f"{line};;\n;;\n" for line in lines))
     yield "quotes", rows("".join(f'"{line}",\n' for line in lines))
+    yield "indented quotes", rows("".join(f' \t"{line}"\n' for line in lines))
 
 
 def refused(content, part, what):

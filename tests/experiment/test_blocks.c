@@ -216,6 +216,24 @@ static void metrics_are_unpacked_without_the_view(void)
     sqlite3_close(db);
 }
 
+static void bins_with_impossible_numbers_are_empty(void)
+{
+    sqlite3 *db = database_new();
+    g_assert_true(database_exec(db, "",
+                                "INSERT INTO histogram VALUES (1, 'h', 1, 2, 7), (1, 'h', 2, 3, -7), "
+                                "(1, 'h', 3, 4, 1e19), (1, 'h', -5, 6, 7)",
+                                NULL));
+
+    Unpacker *unpacker = unpacker_of_histograms(db);
+    const GArray *bins = unpacker_rows(unpacker, 1);
+    g_assert_cmpuint(bins->len, ==, 4);
+    for (guint i = 0; i < bins->len; i++)
+        g_assert_cmpuint(g_array_index(bins, HistogramRow, i).count, ==, i == 0 ? 7 : 0);
+
+    unpacker_free(unpacker);
+    sqlite3_close(db);
+}
+
 /* The bins have gaps, changes of name and width, and some limits that are no multiples of their width. */
 static void bins_of_equal_width_need_fewer_blocks(void)
 {
@@ -333,6 +351,7 @@ int main(int argc, char **argv)
     CASE(copies_keep_all_rows);
     CASE(views_can_be_changed_like_tables);
     CASE(metrics_are_unpacked_without_the_view);
+    CASE(bins_with_impossible_numbers_are_empty);
     CASE(bins_of_equal_width_need_fewer_blocks);
     CASE(names_are_stored_once);
     CASE(means_do_not_depend_on_the_order_of_storing);

@@ -1,8 +1,31 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Which publication a picture shows, and which rows a sequence chart folds. */
+/* Which metric gets a figure, which publication a picture shows, and which rows a sequence chart folds. */
+#include "figure/plot_parts.h"
 #include "figure/plot_picture.h"
 #include "figure/sequence/chart.h"
 #include "report/invented.h"
+
+static bool has_figure_of(const char *results, const char *metric)
+{
+    g_autoptr(Samples) samples = invent(results);
+    g_autoptr(GPtrArray) requests = g_ptr_array_new_with_free_func(g_free);
+    plot_choice_default(requests, samples);
+
+    for (guint i = 0; i < requests->len; i++) {
+        const PlotAsk *ask = requests->pdata[i];
+        if (ask->make == plot_variants && g_str_has_prefix(ask->y, metric))
+            return true;
+    }
+    return false;
+}
+
+#define ONE_ROW "delivery_ratio: 0.9 0.8; hops_mean: 3 4"
+
+static void a_single_row_gets_no_bars_that_repeat_the_summary(void)
+{
+    g_assert_false(has_figure_of(ONE_ROW, "delivery_ratio"));
+    g_assert_true(has_figure_of("[scenario]; answer = hops_mean;" ONE_ROW, "hops_mean"));
+}
 
 /* Publication n is made at n s, for 1,000 receivers. */
 #define MADE(n, delivered, seconds) \
@@ -67,6 +90,7 @@ int main(int argc, char **argv)
 {
     g_test_init(&argc, &argv, NULL);
     g_test_set_nonfatal_assertions();
+    CASE(a_single_row_gets_no_bars_that_repeat_the_summary);
     CASE(a_picture_shows_the_typical_publication);
     CASE(a_chart_does_not_fold_across_a_failure);
     return g_test_run();

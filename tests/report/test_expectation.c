@@ -1,7 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "report/judge/expectation.h"
 
+#include "invented.h"
 #include "results.h"
+#include "world/features/note_topics.h"
 
 /* tree: ratio 0.25 and 0.75 (pooled 31/44), twice as much at the second point; mesh: 1. */
 static void fill(RunResult *result, const RunKey *key)
@@ -111,11 +113,43 @@ static void differences_between_variants(Results *results, gconstpointer unused)
     }
 }
 
+#define ROUNDS_LEFT "remark(topic) VALUES ('" REMARK_ROUNDS_LEFT "');"
+#define TREE "row tree; bytes_per_byte: 10/1 10/1;"
+#define MESH "row mesh; bytes_per_byte: 20/1 20/1;"
+
+static void a_missed_difference_says_if_either_cost_is_cut(Results *results, gconstpointer unused)
+{
+    (void)unused;
+    static const struct {
+        const char *results;
+        bool is_cut;
+    } rows[] = {
+        { TREE MESH, false },
+        { TREE MESH ROUNDS_LEFT, true },
+        { TREE ROUNDS_LEFT MESH, true },
+        { MESH TREE ROUNDS_LEFT, true },
+    };
+    char metric[] = "bytes_per_byte";
+    Expect cheaper = { .name = (char *)"e", .metric = metric, .op = EXPECT_LT, .against = (char *)"tree" };
+    g_ptr_array_add(results->plan->expects, &cheaper);
+
+    EACH_ROW (row, rows) {
+        g_autoptr(Samples) samples = invent(row->results);
+        g_autoptr(GArray) verdicts = expectation_judge(results->plan, samples);
+        g_autoptr(GError) error = expectation_error(results->plan, samples, verdicts);
+        g_assert_error(error, SIM_ERROR, SIM_ERROR_EXPECTATION);
+        g_test_message("%s", error->message);
+        g_assert_cmpint(strstr(error->message, ONLY_LOWER_BOUND) != NULL, ==, row->is_cut);
+    }
+}
+
 int main(int argc, char **argv)
 {
     g_test_init(&argc, &argv, NULL);
     CASE(operators);
     CASE(differences_between_variants);
+    g_test_add("/expectation/a_missed_difference_says_if_either_cost_is_cut", Results, NULL, results_set_up,
+               a_missed_difference_says_if_either_cost_is_cut, results_tear_down);
     CASE(a_failure_is_reported_with_its_line);
     return g_test_run();
 }

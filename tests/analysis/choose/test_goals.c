@@ -3,6 +3,7 @@
 #include <math.h>
 
 #include "analysis/choose/goals.h"
+#include "report/judge/time_goal.h"
 #include "scenario/ini.h"
 
 enum { RUNS = 3 };
@@ -59,6 +60,19 @@ static void a_pooled_goal_weights_the_runs(void)
     g_assert_cmpfloat_with_epsilon(goals_shortfall(goals, runs, 2, false), log(2.8 / 2), 1e-9);
 }
 
+/* Such a run has no latencies, but its 40 misses must count in the pooled share. */
+static void a_run_without_deliveries_has_none_in_time(void)
+{
+    g_autoptr(RunResult) result = result_new();
+    g_array_append_vals(result->metrics, &(MetricRow){ "delivery_ratio", 0, 0, 40 }, 1);
+
+    char metric[] = "latency_p99_ms";
+    MetricRow share = goal_share_of_result(&(Expect){ .metric = metric, .op = EXPECT_LE, .value = 100 }, result);
+    g_assert_cmpfloat(share.value, ==, 0);
+    g_assert_cmpfloat(share.numerator, ==, 0);
+    g_assert_cmpfloat(share.denominator, ==, 40);
+}
+
 /* Under churn, 10 receivers miss 1, 2 and 3 of their 10,000 deliveries.  Returns whether these runs prove 99.9 %. */
 static bool churn_is_proven(int harmed_runs)
 {
@@ -103,6 +117,7 @@ int main(int argc, char **argv)
     g_test_init(&argc, &argv, NULL);
     g_test_add_func("/goals/interval", both_ends_of_the_interval_count);
     g_test_add_func("/goals/pooled", a_pooled_goal_weights_the_runs);
+    g_test_add_func("/goals/undelivered", a_run_without_deliveries_has_none_in_time);
     g_test_add_func("/goals/sampled", sampled_damage_proves_more);
     return g_test_run();
 }

@@ -61,7 +61,8 @@ def sets():
           "and these have its access latency")
 
     check("with the source in some runs" in said(STAR + SLOW + "members = 2; spare = none"), "the set-up says so")
-    check("with the source" in said(STAR + SLOW + "members = 0..1"), "also of a listed source")
+    listed = said(STAR + SLOW + "members = 0..1")
+    check("with the source" in listed and "in some runs" not in listed, "a listed source is in the set in all runs")
     check("with the source" not in said(STAR + SLOW + "members = 2"), "but not of a spared one")
     check("spare: has no effect" in said(STAR + SLOW + "members = 0..1; spare = source", "check"),
           "a list cannot spare it")

@@ -47,6 +47,11 @@ def roles():
         "SELECT time_s, node, other FROM event WHERE kind = 'takeover'"), [(7.5, 2, 0), (14.5, 1, 2)],
         "the results have the takeovers")
 
+    other = "[workload other] kind = publish; source = 4; publications = 20; interval = 1 s; "
+    equal(run(scenario(STANDBY + dies + other + RECORD), "-j", 1)(
+        "SELECT source, count(*) FROM publication WHERE expected > 0 GROUP BY source"), [(0, 5), (2, 12), (4, 20)],
+        "another workload keeps its source")
+
 
 def measures():
     # Those at 5, 6 and 7 s are skipped.  The one at 8 s ends the wait.
