@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Compares the settings of two scenarios. */
 #pragma once
+#include <glib.h>
 #include <stdbool.h>
 
 /* Lists up to 40 settings that differ between the scenario texts `then` and `now`, one per line; free the result.  Old
