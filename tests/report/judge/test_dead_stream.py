@@ -20,7 +20,8 @@ for metric, op, value, is_marked in [
         ("delivery_ratio_before", "ge", "99 %", False), ("messages", "le", "1000", False)]:
     goal = f"[expect g] metric = {metric}; op = {op}; value = {value}; "
     said = screen(STREAM + CRASH + goal + "[variant receiver] [variant all] failure.f.nodes = all; ")
-    equal([said.count(MARK), said.count('"g" leaves out')], [is_marked] * 2, f"{metric}: only the dead stream is marked")
+    equal([said.count(MARK), said.count('"g" leaves out')], [is_marked] * 2,
+          f"{metric}: only the dead stream is marked")
 
 said = screen(STREAM + "[overlay] kind = chain; " + CRASH + "[case inner] [case all] failure.f.nodes = all; ")
 equal([said.count(words) for words in ("5 nodes crash", "source was down", "nodes = all", "could not send")],
