@@ -87,7 +87,11 @@ bool sql_check(const char *path, GError **error)
     pending = (Pending){ 0 };
     G_UNLOCK(pending);
 
-    bool is_fine = taken.fault.code == SQLITE_OK || database_report(taken.fault, path ? path : taken.file, error);
+    /* A failure in a file can still be pending when a database in memory is checked. */
+    if (!path || g_str_equal(path, ":memory:"))
+        path = taken.file;
+
+    bool is_fine = taken.fault.code == SQLITE_OK || database_report(taken.fault, path, error);
     g_free((char *)taken.fault.reason);
     g_free(taken.file);
     return is_fine;
