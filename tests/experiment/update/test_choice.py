@@ -88,9 +88,9 @@ def fewer_replications():
     text("run", write("s.ini", BASE), "--replications", 8)
     for words, count in ((), 3), (("--replications", 2), 2):
         done = banyan(*PLOT, "s.ini", *words)
-        check(f"{16 - 2 * count} stored runs" in done.stderr and f"of {count} runs" in setup(), f"plot {words}", done)
+        check(f"{16 - 2 * count} stored runs" in done.stderr and f"; {count} runs" in setup(), f"plot {words}", done)
     text(*PLOT, re.search(r"the directory (\S+)", done.stderr)[1])
-    check("of 8 runs" in setup(), "the note leads to all runs", setup())
+    check("; 8 runs" in setup(), "the note leads to all runs", setup())
 
     text(*REPORT, "s.ini", "--replications", 1)
     check("--replications 1\n" in Path(PLACE, "report.md").read_text("utf-8"), "the command of a report has its number")
@@ -100,7 +100,7 @@ def fewer_replications():
     wanted = ask("compare", write("s.ini", Path("s.ini").read_text() + "[variant a]\n[variant b]\n"),
                  "--replications", 4)["replications"]
     text(*PLOT, "s.ini", "--replications", 4)
-    check(wanted < 9 and f"of {wanted} runs" in setup(), "with precision, it draws the runs of compare", setup())
+    check(wanted < 9 and f"; {wanted} runs" in setup(), "with precision, it draws the runs of compare", setup())
 
 
 def options():
