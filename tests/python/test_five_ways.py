@@ -101,7 +101,10 @@ def agree(scenario, *options):
 
     printed = lab.banyan(*words, "--format=markdown", *(f"--metric={name}" for name in by_name)).stdout
 
-    labels = len(json.loads(next(iter(means))[1])) + (len({row[0] for row in means}) > 1)
+    # Keys that are swept over the same values share a column.
+    points = [json.loads(point) for _, point, _ in means]
+    swept = {tuple(point[name] for point in points) for name in points[0]}
+    labels = len(swept) + (len({row[0] for row in means}) > 1)
     screen = dict(zip(by_name, from_screen(printed, labels)))
     wrong["screen"] = [(name, values, screen[name]) for name, values in by_name.items()
                        if not is_shown(values, screen[name])]
