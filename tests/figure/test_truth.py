@@ -43,7 +43,7 @@ def scenario(rng, number):
     """The number chooses the kind, so that a few scenarios have all kinds."""
     silent, churn, live = number % 6 == 5, number % 3 == 1, number % 2 == 1
     overlay = [rng.choice(["kind = hyparview", "kind = cyclon"])] if live else ["kind = random-regular", "degree = 6"]
-    lines = ["[scenario]", f"seed = {rng.randrange(1000)}", "replications = 4",
+    lines = ["[scenario]", f"seed = {rng.randrange(1000)}", "replications = 4", "cost-window = run",
              "duration = 14 s" if silent else "drain = 2 s",
              "[network]", "latency = uniform(5 ms, 60 ms)", f"loss = {rng.choice([0, 1, 5])} %",
              "[overlay]", f"nodes = {rng.choice([24, 40])}", *overlay]
@@ -78,7 +78,7 @@ def agrees(text, value):
     digits = text.replace(",", "").replace("−", "-").lstrip("<>+").rstrip("*?")
     shown, unit = float(digits), 10.0 ** -len(digits.partition(".")[2])
     if text[0] in "<>":
-        return value > shown if text[0] == ">" else value < shown
+        return value >= shown if text[0] == ">" else value < shown
     if abs(shown) >= 1000:
         unit = max(unit, 10 ** (math.floor(math.log10(abs(shown))) - 2))
     return -0.5001 * unit <= value - shown < 1.0001 * unit
@@ -171,7 +171,8 @@ class Figure:
             true = UNITS[unit or None] * self.value(*cell)
             assert math.isclose(float(mean), true), f"{metric} of {variant} is {true}, not {mean}"
             if not swept:
-                self.explain(rounded, agrees(rounded, true), "summary")
+                drawn = f">{rounded}" if f">{rounded}" in self.open else rounded        # a lower bound
+                self.explain(drawn, agrees(rounded, true), "summary")
         self.open = [text for text in self.open if not re.match("hollow: |(.* )?below 99 %$|(99 )?%$", text)]
         self.check_early_ends()
         self.check_constant_ratio()
@@ -264,7 +265,9 @@ class Figure:
             else:
                 point = self.point if in_rows else self.point_at(row[1])
                 values = [factor * (1 - value if missed else value) for value in self.runs(row[0], point, metric)]
-            if difference and "*" in row[7]:
+            if difference and "*" in row[7] and metric == "detection_ms":
+                assert "only the crashes that were detected" in self.caption, "the caption does not explain the star"
+            elif difference and "*" in row[7]:
                 ratios = [statistics.fmean(self.runs(variant, point, ratio) or [1]) for variant in self.variants
                           for ratio in ("delivery_ratio", "delivery_ratio_failure")]
                 assert min(ratios) < 0.99, f"{metric} leaves out no deliveries"
