@@ -109,10 +109,13 @@ class Figure:
             self.open.remove(text)
         seen[kind] += 1
 
+    def by_replication(self, variant, point, metric):
+        return dict(self.db.execute(
+            "SELECT replication, value FROM run JOIN metric ON run = id WHERE variant = ? AND point = ? AND name = ? "
+            "AND value NOT NULL ORDER BY replication", (variant, point, metric)))
+
     def runs(self, variant, point, metric):
-        return [row[0] for row in self.db.execute(
-            "SELECT value FROM run JOIN metric ON run = id WHERE variant = ? AND point = ? AND name = ? "
-            "AND value NOT NULL ORDER BY replication", (variant, point, metric))]
+        return list(self.by_replication(variant, point, metric).values())
 
     def pooled(self, variant, point, metric):
         return self.db.execute(
@@ -260,8 +263,8 @@ class Figure:
             if difference:
                 point = self.point_at(row[0].split()[0])
                 self.explain(row[0].replace("\xa0", " "), True, "setting")
-                pairs = zip(*(self.runs(variant, point, metric) for variant in self.variants))
-                values = [factor * (b - a) for a, b in pairs]
+                a, b = (self.by_replication(variant, point, metric) for variant in self.variants)
+                values = [factor * (b[replication] - a[replication]) for replication in a if replication in b]
             else:
                 point = self.point if in_rows else self.point_at(row[1])
                 values = [factor * (1 - value if missed else value) for value in self.runs(row[0], point, metric)]
