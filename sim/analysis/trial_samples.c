@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "analysis/trial_samples.h"
 
+#include "experiment/database/in_memory.h"
 #include "experiment/database/old_defaults.h"
 #include "experiment/database/schema.h"
 #include "experiment/database/upgrade.h"
@@ -9,8 +10,6 @@
 #include "scenario/advice.h"
 #include "scenario/defaults/defaults.h"
 #include "scenario/layers.h"
-
-#define IN_MEMORY ":memory:"
 
 /* Returns a name for each changed variant that the plan does not have. */
 static char **unused_names(const Plan *plan, guint count)

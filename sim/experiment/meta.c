@@ -18,6 +18,7 @@
  * - tune: six lines with the cost, the benefit, the goal and its upper end, and the winner's cost and name. */
 #include "experiment/meta.h"
 
+#include "experiment/database/in_memory.h"
 #include "experiment/database/old_defaults.h"
 #include "experiment/database/paths.h"
 #include "experiment/database/upgrade.h"
@@ -33,7 +34,7 @@
 bool meta_set(sqlite3 *db, const char *path, const char *key, const char *value, GError **error)
 {
     g_autofree char *relative = NULL;
-    if (value && paths_are_in(key) && !g_str_equal(path, ":memory:"))
+    if (value && paths_are_in(key) && !g_str_equal(path, IN_MEMORY))
         value = relative = paths_relative(value, path);
 
     char *sql = value ? sqlite3_mprintf("INSERT INTO meta(key, value) VALUES(%Q, %Q) "

@@ -5,6 +5,7 @@
 
 #include "core/error.h"
 #include "core/exhausted.h"
+#include "experiment/database/in_memory.h"
 #include "experiment/database/schema.h"
 #include "experiment/version.h"
 #include "experiment/workers/wire.h"
@@ -55,7 +56,7 @@ static void insert(TrialStore *store, sqlite3_stmt *statement)
 TrialStore *trial_store_open(const char *directory, GError **error)
 {
     TrialStore *store = g_new0(TrialStore, 1);
-    if (!directory && sqlite3_open(":memory:", &store->writer.db) != SQLITE_OK)
+    if (!directory && sqlite3_open(IN_MEMORY, &store->writer.db) != SQLITE_OK)
         memory_exhausted(0);
 
     bool open = !directory ||

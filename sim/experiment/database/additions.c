@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "core/exhausted.h"
+#include "experiment/database/in_memory.h"
 #include "experiment/database/schema.h"
 #include "experiment/database/upgrade.h"
 
@@ -113,7 +114,7 @@ static void add_columns(GPtrArray *additions, sqlite3 *db, sqlite3 *reference, c
 static sqlite3 *reference_open(void)
 {
     sqlite3 *reference = NULL;
-    bool is_ready = sqlite3_open(":memory:", &reference) == SQLITE_OK && schema_create(reference, "", NULL) &&
+    bool is_ready = sqlite3_open(IN_MEMORY, &reference) == SQLITE_OK && schema_create(reference, "", NULL) &&
                     database_exec(reference, "", schema_trial_sql, NULL);
     if (!is_ready)
         memory_exhausted(0);

@@ -2,6 +2,7 @@
 #include "experiment/database/sql.h"
 
 #include "experiment/database/database.h"
+#include "experiment/database/in_memory.h"
 
 typedef struct {
     DatabaseFault fault; /* owns its reason; the code SQLITE_OK means that there is no failure */
@@ -88,7 +89,7 @@ bool sql_check(const char *path, GError **error)
     G_UNLOCK(pending);
 
     /* A failure in a file can still be pending when a database in memory is checked. */
-    if (!path || g_str_equal(path, ":memory:"))
+    if (!path || g_str_equal(path, IN_MEMORY))
         path = taken.file;
 
     bool is_fine = taken.fault.code == SQLITE_OK || database_report(taken.fault, path, error);

@@ -1,11 +1,10 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "report/stored/planned.h"
 
+#include "experiment/database/in_memory.h"
 #include "experiment/database/schema.h"
 #include "experiment/meta.h"
 #include "scenario/layers.h"
-
-#define IN_MEMORY ":memory:"
 
 /* Returns the values of --set, one per line. */
 static char *overrides_of(const Plan *plan)
