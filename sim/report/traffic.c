@@ -66,8 +66,7 @@ static KindTotal sum_from(const GArray *kinds, guint first)
     return sum;
 }
 
-/* Returns the mean bytes of the segment headers of connections.  `bytes_per_byte` includes them; `bytes` does not. */
-static double mean_segment_bytes(const Samples *samples, guint variant, guint point)
+double traffic_segment_bytes(const Samples *samples, guint variant, guint point)
 {
     int ratio = samples_find(samples->metrics, "bytes_per_byte");
     int bytes = samples_find(samples->metrics, "bytes");
@@ -131,7 +130,7 @@ static Table *table_of(const Samples *samples, guint variant, guint point, const
     table_row(table, "total", "", NULL);
     add_amounts(table, &all, &all, runs);
 
-    double segment_bytes = mean_segment_bytes(samples, variant, point);
+    double segment_bytes = traffic_segment_bytes(samples, variant, point);
     if (segment_bytes > 0) {
         table_row(table, "plus segment overhead", "", "", "", NULL);
         add_mean(table, segment_bytes);

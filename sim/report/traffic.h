@@ -6,3 +6,6 @@
 
 /* Adds a table for each variant and sweep point that has counts.  Of many, it adds those of the last sweep point. */
 void traffic_add_to_document(Document *document, const Samples *samples);
+
+/* Returns the mean bytes of the segment headers of connections.  `bytes_per_byte` includes them; `bytes` does not. */
+double traffic_segment_bytes(const Samples *samples, guint variant, guint point);

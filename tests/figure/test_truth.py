@@ -373,6 +373,9 @@ class Figure:
             numbers += wanted
         self.explain_any(numbers, "bar")
 
+        (has_connections,), = self.db.execute("SELECT max(value) > 0 FROM metric WHERE name = 'connection_share'")
+        assert ("per segment" in self.caption) == has_connections, f"wrong about connections: {self.caption}"
+
     def check_boxes(self):
         self.explain_any([self.unit() * self.percentile(variant, self.point, metric)
                           for variant in self.variants for metric in ("latency_p50_ms", "latency_p99_ms")], "box")

@@ -6,6 +6,7 @@
 #include "core/compare.h"
 #include "figure/view/rows.h"
 #include "report/outside_window.h"
+#include "report/traffic.h"
 
 #define NEARLY_COMPLETE 0.99 /* a higher delivery ratio does not shorten a bar visibly */
 
@@ -87,6 +88,26 @@ static void explain_lowest_ratio(const Rows *rows)
     plot_sheet_caveat(rows->sheet, "The delivery ratio is lowest for %s: %s.", name, share);
 }
 
+/* The results do not say to which part the overhead of a segment belongs. */
+static void explain_segments(const Rows *rows, const MetricParts *total)
+{
+    if (!g_str_equal(total->parts[METRIC_PARTS - 1].upto, "bytes"))
+        return;
+
+    bool has_segments = false;
+    for (guint i = 0; i < rows->roles->cells->len && !has_segments; i++) {
+        const PlotCell *cell = plot_cell(rows->roles, i);
+        has_segments = traffic_segment_bytes(rows->samples, cell->variant, cell->point) > 0;
+    }
+    if (!has_segments)
+        return;
+
+    const char *treatment = g_str_equal(total->metric, "bytes")
+                                ? "the bars leave them out, unlike the bytes sent per byte delivered"
+                                : "they are divided among the parts in proportion to their sizes";
+    plot_sheet_explain(rows->sheet, "Connections add 80\u00a0B per segment; %s.", treatment);
+}
+
 PlotSheet *rows_of_parts(Rows *rows)
 {
     Samples *samples = rows->samples;
@@ -131,6 +152,7 @@ PlotSheet *rows_of_parts(Rows *rows)
 
     view_describe(rows->sheet, axis->noun, NULL, rows->roles, NULL);
     plot_sheet_explain(rows->sheet, "%s", total->about);
+    explain_segments(rows, total);
     explain_lowest_ratio(rows);
     view_caveat(rows->sheet, rows->roles, total->metric);
     view_statistics(rows->sheet, view_runs(rows->roles, total->metric), NULL);
