@@ -119,6 +119,21 @@ static void revive(LiveWorld *world, NodeId node, NodeId other, double at)
     else g_array_remove_index(world->failures, (guint)(failure - (LiveFailure *)(void *)world->failures->data));
 }
 
+/* A viewer who goes back in the replay decides anew what happens to this node or link from then on. */
+static void undo_later_changes(LiveWorld *world, NodeId node, NodeId other, double at)
+{
+    for (guint i = world->failures->len; i-- > 0;) {
+        LiveFailure *failure = &g_array_index(world->failures, LiveFailure, i);
+        if (failure->node != node || failure->other != other)
+            continue;
+
+        if (failure->from > at)
+            g_array_remove_index(world->failures, i);
+        else if (failure->until > at)
+            failure->until = INFINITY;
+    }
+}
+
 static uint32_t nodes_down(const LiveWorld *world)
 {
     uint32_t down = 0;
@@ -228,12 +243,17 @@ static bool change(const Request *request, void (*work)(LiveWorld *, NodeId, Nod
     guint count = list ? json_array_get_length(list) : 0;
     if (is_link && count == 2) {
         gint64 a = json_array_get_int_element(list, 0), b = json_array_get_int_element(list, 1);
-        if (a >= 0 && b >= 0 && a != b && a < world->nodes && b < world->nodes)
+        if (a >= 0 && b >= 0 && a != b && a < world->nodes && b < world->nodes) {
+            undo_later_changes(world, (NodeId)MIN(a, b), (NodeId)MAX(a, b), at);
             work(world, (NodeId)MIN(a, b), (NodeId)MAX(a, b), at);
+        }
     }
     for (guint i = 0; !is_link && i < count; i++) {
         gint64 id = json_array_get_int_element(list, i);
-        if (is_node(world, id)) work(world, (NodeId)id, NODE_NONE, at);
+        if (is_node(world, id)) {
+            undo_later_changes(world, (NodeId)id, NODE_NONE, at);
+            work(world, (NodeId)id, NODE_NONE, at);
+        }
     }
     return spread(request);
 }
@@ -251,8 +271,11 @@ static bool do_repair(const Request *request)
 {
     double at = prepare_change(request);
     for (guint i = request->world->failures->len; i-- > 0;) {
-        LiveFailure failure = g_array_index(request->world->failures, LiveFailure, i);
-        if (isinf(failure.until)) revive(request->world, failure.node, failure.other, at);
+        LiveFailure *failure = &g_array_index(request->world->failures, LiveFailure, i);
+        if (at > failure->from && at > 0)
+            failure->until = fmin(failure->until, at);
+        else
+            g_array_remove_index(request->world->failures, i);
     }
     return spread(request);
 }

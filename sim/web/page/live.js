@@ -41,7 +41,7 @@ const said = {
         panel.messages = message.messages, panel.copies = message.copies;
         panel.latency = message.latency;
         panel.spread = { at: live.published ? message.at : none, by: live.published ? message.by : none.map(() => -1),
-            why: message.why, aside: message.aside, late: message.late,
+            why: message.why, aside: message.aside, late: message.late, outages: live.failures.map(outageOf),
             down: openFailures().filter((f) => f[1] < 0).map((f) => f[0]), cuts: openFailures().filter((f) => f[1] >= 0).flatMap((f) => [f[0], f[1]]) };
         panel.overlay.show(panel.spread);
         if (!live.published) panel.overlay.over = Infinity;
@@ -152,6 +152,14 @@ function restore() {
 const openFailures = () => live.failures.filter((f) => f[3] < 0);
 const isDown = (node, other = -1) => openFailures().some((f) => f[0] === node && f[1] === other);
 
+/* The times are a little early, so that the moment of a click shows its effect, also at 0 and after rounding. */
+const outageOf = ([node, other, from, until]) => ({ node, other, from: from - FIRST_MS, until: until < 0 ? Infinity : until - FIRST_MS });
+
+function isShownDown(node, other = -1) {
+    const { down, cuts } = live.panels[0].overlay.state();
+    return other < 0 ? down.has(node) : cuts.some((end, i) => i % 2 === 0 && end === node && cuts[i + 1] === other);
+}
+
 function select(box, name, values, chosen, change) {
     const label = el(box, "label", {}, name), list = el(label, "select");
     if (!values.includes(chosen)) el(list, "option", { value: "" }, chosen);
@@ -199,15 +207,16 @@ function hover(node, from) {
     for (const { overlay } of live.panels) if (overlay.hover !== node) overlay.hover = node, overlay.draw();
     live.pointed = node < 0 ? null : from;
     if (node < 0) return tip.hide();
-    const at = from.at[node], down = from.down.has(node), offer = (verb) => live.drives ? `: click to ${verb} it` : "";
+    const state = from.state();
+    const at = from.at[node], down = state.down.has(node), offer = (verb) => live.drives ? `: click to ${verb} it` : "";
     from.tell(node, [node === live.world.source ? "the source; it stays up" : down ? `down${offer("repair")}`
         : live.published && at >= 0 && at <= from.time ? `reached after ${duration(at)}, ${from.path(node).length - 1} hops` : `up${offer("crash")}`,
-    ...from.aside.has(node) ? [from.asideWords] : [],
+    ...state.aside.has(node) ? [from.asideWords] : [],
     ...live.published && !down && from.time >= from.over ? from.story(node) : []]);
 }
 function toggle(node) {
     if (!live.drives || node === live.world.source) return;
-    send({ do: isDown(node) ? "revive" : "fail", nodes: [node], at: now() });
+    send({ do: isShownDown(node) ? "revive" : "fail", nodes: [node], at: now() });
 }
 /* Crashes or repairs the node under the pointer, or else the nearest link. */
 function strike(overlay, event) {
@@ -221,7 +230,7 @@ function strike(overlay, event) {
         if (away < least) least = away, best = [Math.min(a, b), Math.max(a, b)];
     }
     if (!best || !live.drives) return;
-    send({ do: isDown(...best) ? "revive" : "fail", link: best, at: now() });
+    send({ do: isShownDown(...best) ? "revive" : "fail", link: best, at: now() });
 }
 
 /* ---- the publication over time ---- */

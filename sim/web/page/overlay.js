@@ -150,18 +150,28 @@ class Overlay {
         this.draw();
     }
     /* Shows a publication.  at[n]: when node n received it, ms (-1: never); by[n]: the sender.  down: crashed nodes;
-     * aside: nodes that are not members; late: nodes that got it after the deadline; cuts: failed links. */
-    show({ at, by, down, later = 0, unsure = 0, aside = [], late = [], cuts = [], why = null }) {
-        Object.assign(this, { at, by, cuts, why, later, late, down: new Set(down), over: Math.max(...at), back: null });
+     * aside: nodes that are not members; late: nodes that got it after the deadline; cuts: failed links.  These
+     * apply at the end.  outages, if known: the failures over time, as { node, other (-1: no link), from, until }. */
+    show({ at, by, down, later = 0, unsure = 0, aside = [], late = [], cuts = [], why = null, outages = null }) {
+        Object.assign(this, { at, by, cuts, why, later, late, outages, down: new Set(down), over: Math.max(...at) });
+        this.nonMembers = aside;
         this.aside = new Set(aside.filter((n) => !this.down.has(n)));
         this.asideWords = unsure ? "cut off or not a member" : "not a member";
         this.order = at.map((_, n) => n).filter((n) => at[n] >= 0).sort((a, b) => at[a] - at[b]);
         const others = new Set([this.source, ...aside]);
         this.receivers = this.order.filter((n) => !others.has(n));
         this.up = this.nodes - down.length - this.aside.size - (this.down.has(this.source) ? 0 : 1);
-        const touched = (n) => this.order.length < 2 || this.near[n].some((m) => at[m] >= 0);
-        this.blame = down.filter(touched), this.idle = down.filter((n) => !touched(n));
         this.draw();
+    }
+    /* Returns `down`, `aside`, `cuts` and `up` as they are at this time. */
+    state(time = this.time) {
+        if (!this.outages || time === Infinity) return this;
+
+        const current = this.outages.filter(({ from, until }) => from <= time && time < until);
+        const down = new Set(current.filter(({ other }) => other < 0).map(({ node }) => node));
+        const cuts = current.filter(({ other }) => other >= 0).flatMap(({ node, other }) => [node, other]);
+        const aside = new Set(this.nonMembers.filter((n) => !down.has(n)));
+        return { down, aside, cuts, up: this.up + this.down.size + this.aside.size - down.size - aside.size };
     }
     name(n) { return this.names ? this.names[n] : `n${n}`; }
     /* Returns the index here of a node of another overlay, which may show other nodes; -1 if it is not shown. */
@@ -171,11 +181,12 @@ class Overlay {
     }
     /* Returns how many nodes are reached, cut off, down or waiting at this time, without the source. */
     counts(time = this.time) {
+        const { down, aside, up } = this.state(time);
         let reached = 0;
-        for (const n of this.receivers) if (this.at[n] <= time && !this.down.has(n)) reached++;
-        const rest = this.up - reached, over = time >= this.over, late = this.late.filter((n) => !this.down.has(n)).length;
-        return { reached, cut: over ? rest - late : 0, late: over ? late : 0, waiting: over ? 0 : rest, down: this.down.size - this.later,
-            aside: this.aside.size, up: this.up };
+        for (const n of this.receivers) if (this.at[n] <= time && !down.has(n)) reached++;
+        const rest = up - reached, over = time >= this.over, late = this.late.filter((n) => !down.has(n)).length;
+        return { reached, cut: over ? rest - late : 0, late: over ? late : 0, waiting: over ? 0 : rest, down: down.size - this.later,
+            aside: aside.size, up };
     }
     /* Lists how many nodes are in each state, with the symbol of the state.  This list is also the legend.
      * Screen readers get the numbers after the `name` of the variant. */
@@ -202,10 +213,13 @@ class Overlay {
         pen.globalAlpha = this.dense ? Math.min(.5, 500 / this.links.length + .02) : .38;
         pen.lineWidth = this.dense ? .6 : .8;
         this.pairs(pen, this.links);
+        return this.back;
+    }
+    drawCuts({ cuts }) {
+        const { pen } = this;
         pen.strokeStyle = this.colour.down, pen.globalAlpha = .8, pen.lineWidth = Math.max(1, this.dot * .35);
         const isDrawn = (a, b) => !this.links.length || this.near[a].includes(b);       /* a cut can belong to another overlay */
-        this.pairs(pen, this.cuts.filter((_, i, ends) => isDrawn(ends[i & ~1], ends[i | 1])));
-        return this.back;
+        this.pairs(pen, cuts.filter((_, i, ends) => isDrawn(ends[i & ~1], ends[i | 1])));
     }
     pairs(pen, links) {
         pen.beginPath();
@@ -241,7 +255,8 @@ class Overlay {
         pen.clearRect(0, 0, this.canvas.width, this.canvas.height);
         pen.drawImage(this.ground(), 0, 0);
         pen.scale(this.ratio, this.ratio);
-        this.drawCopies(dim), this.drawNodes(dim), this.drawDown(dim);
+        const state = this.state();
+        this.drawCuts(state), this.drawCopies(dim), this.drawNodes(state, dim), this.drawDown(state, dim);
         pen.globalAlpha = 1;
         if (this.hover >= 0) this.drawPath();
         this.drawSource();
@@ -277,11 +292,11 @@ class Overlay {
         pen.stroke();
     }
     /* Draws the nodes.  Those that are cut off are drawn last, so that nothing covers them. */
-    drawNodes(dim) {
+    drawNodes(state, dim) {
         const { pen, at, time, dot, colour } = this, over = time >= this.over, aside = [], wait = [], cut = [], got = [];
         for (let n = 0; n < this.nodes; n++) {
-            if (this.down.has(n) || n === this.source) continue;
-            (this.aside.has(n) ? aside : at[n] >= 0 && at[n] <= time ? got : at[n] < 0 && over ? cut : wait).push(n);
+            if (state.down.has(n) || n === this.source) continue;
+            (state.aside.has(n) ? aside : at[n] >= 0 && at[n] <= time ? got : at[n] < 0 && over ? cut : wait).push(n);
         }
         pen.globalAlpha = dim, pen.fillStyle = colour.faint;
         this.discs(aside, dot * .4), pen.fill();
@@ -293,10 +308,12 @@ class Overlay {
         this.discs(cut, dot * .86), pen.fill(), pen.stroke();
     }
     /* Marks crashed nodes.  The strongest marks are next to reached nodes, where a crash stopped the publication. */
-    drawDown(dim) {
+    drawDown({ down }, dim) {
         const { pen, px, py, dot } = this;
+        const touched = (n) => this.order.length < 2 || this.near[n].some((m) => this.at[m] >= 0);
+        const blame = [...down].filter(touched), idle = [...down].filter((n) => !touched(n));
         pen.strokeStyle = this.colour.down;
-        for (const [list, arm, wide, alpha] of [[this.idle, .8, .42, .6], [this.blame, 1.12, .72, 1]]) {
+        for (const [list, arm, wide, alpha] of [[idle, .8, .42, .6], [blame, 1.12, .72, 1]]) {
             const a = dot * arm;
             pen.globalAlpha = dim * alpha, pen.lineWidth = Math.max(1, dot * wide);
             pen.beginPath();

@@ -67,6 +67,10 @@ async function crashDuringPause() {
     await strike(2);
     await expect("live.failures.some((f) => f[0] === 2 && f[2] === 30)", "a click during a pause crashes the node at the time shown");
     await expect("live.published && timeline.time === 30 && !timeline.playing && !live.panels[0].dots.length", "the replay waits, without a dot");
+    const downAt = (time) => browser.run(`timeline.seek(arguments[0]);
+        return live.panels[0].counts.textContent.match(/(\\d+) down/)[1]`, time);
+    const counts = [await downAt(29), await downAt(30)];
+    result(String(counts) === "30,31", "earlier in the replay, that node is still up", counts);
     await pick("#speed", "4");
     await expect("timeline.after(0, 1) === timeline.end / 2", "at four times the speed, a second shows half of it");
     await click("#play");
@@ -136,6 +140,28 @@ async function cutLink() {
     })`);
     result(String(red) === "true,false", "only the overlay that has a link draws its cut", red);
     await click("#revive");
+    await browser.comes("!live.failures.length");
+}
+
+/* Node 2 is down from 20 to 40 ms, and a link is cut at 60 ms. */
+async function scrubBack() {
+    const clickAt = async (time, failure) => {
+        await browser.run("timeline.seek(arguments[0])", time), await strike(2);
+        await expect(`String(live.failures) === "${failure}"`, `a click at ${time} ms changes the state that is shown then`);
+    };
+    await click("#publish");
+    await browser.comes("timeline.playing");
+    await clickAt(30, "2,-1,30,-1"), await clickAt(20, "2,-1,20,-1"), await clickAt(50, "2,-1,20,50"), await clickAt(40, "2,-1,20,40");
+    await browser.run(`send({ do: "fail", link: [0, live.panels[0].overlay.near[0].at(-1)], at: 60 })`);
+    await browser.comes("live.failures.length === 2");
+
+    const shown = await browser.run(`return [10, 30, 50, 70].map((time) => {
+        timeline.seek(time);
+        const { down, cuts } = live.panels[0].overlay.state();
+        return [down.size, cuts.length / 2];
+    }).join(" ")`);
+    result(shown === "0,0 1,0 0,0 0,1", "a failure is shown only while it lasts", shown);
+    await browser.run("timeline.seek(Infinity)"), await click("#revive");
     await browser.comes("!live.failures.length");
 }
 
@@ -215,6 +241,7 @@ async function main() {
     const [first, second] = await twoViewers();
     await startAfresh(first, second);
     await cutLink();
+    await scrubBack();
     await tooltip();
     await strike(7);
     await until((now) => now.panels[0].down === 1, "a node is down");

@@ -57,6 +57,30 @@ static void a_crash_during_the_replay_keeps_the_past(void)
     live_world_free(world);
 }
 
+static void a_change_replaces_the_later_ones_of_its_node(void)
+{
+    static const struct {
+        const char *action;
+        int at;
+        const char *failures;
+    } steps[] = {
+        { "fail", 30, "[[1,-1,30.0,-1.0]]" },   { "fail", 20, "[[1,-1,20.0,-1.0]]" },
+        { "revive", 60, "[[1,-1,20.0,60.0]]" }, { "revive", 40, "[[1,-1,20.0,40.0]]" },
+        { "repair", 30, "[[1,-1,20.0,30.0]]" }, { "fail", 10, "[[1,-1,10.0,-1.0]]" },
+    };
+
+    LiveWorld *world = live_world_open(NULL, NULL);
+    for (size_t i = 0; i < G_N_ELEMENTS(steps); i++) {
+        g_autofree char *message =
+            g_strdup_printf("{\"do\":\"%s\",\"nodes\":[1],\"at\":%d}", steps[i].action, steps[i].at);
+        g_autoptr(GPtrArray) answers = ask(world, message);
+        g_autoptr(JsonNode) root = json_from_string(said(answers, "spread"), NULL);
+        g_autofree char *found = json_to_string(json_object_get_member(json_node_get_object(root), "failures"), FALSE);
+        g_assert_cmpstr(found, ==, steps[i].failures);
+    }
+    live_world_free(world);
+}
+
 static void the_chart_takes_only_dots_and_has_a_limit(void)
 {
     LiveWorld *world = live_world_open(NULL, NULL);
@@ -464,6 +488,7 @@ int main(int argc, char **argv)
     g_test_init(&argc, &argv, NULL);
     g_test_add_func("/live/a_crash_cuts_a_branch_of_the_tree", a_crash_cuts_a_branch_of_the_tree);
     g_test_add_func("/live/a_crash_during_the_replay_keeps_the_past", a_crash_during_the_replay_keeps_the_past);
+    g_test_add_func("/live/a_change_replaces_the_later_ones_of_its_node", a_change_replaces_the_later_ones_of_its_node);
     g_test_add_func("/live/the_reason_is_the_failure_that_did_harm", the_reason_is_the_failure_that_did_harm);
     g_test_add_func("/live/the_chart_takes_only_dots_and_has_a_limit", the_chart_takes_only_dots_and_has_a_limit);
     g_test_add_func("/live/group", the_page_publishes_to_a_fixed_group);
