@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The metrics of GossipSub.  Both implementations report all of them. */
+#include "core/metric_text.h"
 #include "protocol/gossipsub/config.h"
 #include "protocol/measured.h"
 
@@ -32,3 +33,5 @@ const MetricName gossipsub_values[] = {
       "mean score that a node gives its neighbors at the end of the run" },
     METRIC_END
 };
+
+METRIC_TEXTS(gossipsub_values, { "score_mean", METRIC_SIGNED, "" })

@@ -4,6 +4,7 @@
 #include <math.h>
 
 #include "core/error.h"
+#include "core/metric_text.h"
 #include "report/format/layout.h"
 #include "report/interval/validity.h"
 #include "report/judge/causes.h"
@@ -36,10 +37,19 @@ double goal_miss_bound(size_t runs)
     return 1 - pow(1 - SAMPLES_CONFIDENCE, 1.0 / (double)runs);
 }
 
+/* Student's interval can reach below 0, although the metric cannot.  That of a share has no such excess. */
+static double lowest_possible(const Expect *goal, const Estimate *estimate)
+{
+    bool may_be_negative = goal->against || estimate->least < 0 || !measure_is_built_in(goal->metric) ||
+                           metric_text(measure_find(goal->metric), METRIC_SIGNED);
+    return estimate->low < 0 && !may_be_negative ? 0 : estimate->low;
+}
+
 bool goal_interval_meets(const Expect *goal, const Estimate *estimate)
 {
-    bool straddles = goal->op == EXPECT_NE && estimate->low <= goal->value && goal->value <= estimate->high;
-    return expectation_holds(goal, estimate->low) && expectation_holds(goal, estimate->high) && !straddles;
+    double low = lowest_possible(goal, estimate);
+    bool straddles = goal->op == EXPECT_NE && low <= goal->value && goal->value <= estimate->high;
+    return expectation_holds(goal, low) && expectation_holds(goal, estimate->high) && !straddles;
 }
 
 bool goal_is_proven(const Expect *goal, const Estimate *estimate, bool is_deterministic)
@@ -257,9 +267,10 @@ static char *reason_text(const Expect *expect, const Doubt *doubt)
         return delivery_support_text(observed, goal->value, 0);
 
     /* As in the tables, the interval ends at 0 if no run is negative, unless its part below 0 causes the doubt. */
-    bool ends_at_zero = observed->low < 0 && observed->least >= 0 &&
-                        expectation_holds(goal, 0) == expectation_holds(goal, observed->low);
-    g_autofree char *low = digits_format("%.15g", ends_at_zero ? 0 : expectation_rounded(goal, observed->low, 4));
+    double lowest = lowest_possible(goal, observed);
+    bool ends_at_zero =
+        lowest < 0 && observed->least >= 0 && expectation_holds(goal, 0) == expectation_holds(goal, lowest);
+    g_autofree char *low = digits_format("%.15g", ends_at_zero ? 0 : expectation_rounded(goal, lowest, 4));
     g_autofree char *high = digits_format("%.15g", expectation_rounded(goal, observed->high, 4));
     return g_strdup_printf("the 95 %% confidence interval of %s is %s to %s",
                            doubt->verdict.is_of_share ? "the share in time" : expect->metric, low, high);

@@ -10,7 +10,7 @@ bool goal_is_exact(const Expect *goal);
 /* The share of runs that may miss a goal although none of `runs` did, with 95 % confidence. */
 double goal_miss_bound(size_t runs);
 
-/* True if all values of the confidence interval meet the goal. */
+/* True if all values of the confidence interval meet the goal, except negative ones that the metric cannot have. */
 bool goal_interval_meets(const Expect *goal, const Estimate *estimate);
 
 /* True if the mean meets the goal, and chance cannot explain that.  `is_deterministic`: the runs draw nothing. */

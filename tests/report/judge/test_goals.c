@@ -16,6 +16,7 @@
 #define ROUNDS_LEFT "; remark(topic) VALUES ('" REMARK_ROUNDS_LEFT "')"
 #define EXACT "; run_facts(deterministic) VALUES (1)"
 #define WIDE "row b; messages: 10 20 30"
+#define WIDE_SCORE "row b; score_mean: 10 20 30"
 #define SWEEP ";[sweep];overlay.nodes = 4, 5"
 #define PENDING "row b; delivery_ratio: 1/2*5; remark(topic) VALUES ('" REMARK_END "')"
 #define COVERS(share) "latency_mean_ms: 5; delivery_ratio: " #share ";"
@@ -127,19 +128,29 @@ static const struct {
 
     /* The whole interval must meet any inequality.  This one is 20 ± 4.303 × 10 / √3. */
     { GOAL(messages, le, 44), WIDE, true, "is 0 to 44.84" },
-    { GOAL(messages, within, 0..45), WIDE, true, "-4.841 to 44.84" },
     { GOAL(messages, le, 45), WIDE, true, NULL },
     { GOAL(messages, lt, 44), WIDE, true, "not proven" },
     { GOAL(messages, gt, 1), WIDE, true, "not proven" },
     { GOAL(messages, ne, 44), WIDE, true, "not proven" },
     { GOAL(messages, ne, 45), WIDE, true, NULL },
-    { GOAL(messages, ne, -4), WIDE, true, "not proven" },
-    { GOAL(messages, ne, -5), WIDE, true, NULL },
+    { GOAL(score_mean, ne, -4), WIDE_SCORE, true, "not proven" },
+    { GOAL(score_mean, ne, -5), WIDE_SCORE, true, NULL },
     { GOAL(messages, within, -5..44), WIDE, true, "not proven" },
     { GOAL(messages, within, -5..45), WIDE, true, NULL },
     { GOAL(messages, eq, 20), WIDE, true, NULL },
     { GOAL(messages, le, 44) ";where = overlay.nodes=5" SWEEP, AT(b, 4) "messages: 1 1" AT(b, 5) "messages: 10 20 30",
       true, "for nodes = 5" },
+
+    /* Values that a metric cannot have cause no doubt. */
+    { GOAL(messages, within, 0..45), WIDE, true, NULL },
+    { GOAL(messages, within, 0..44), WIDE, true, "is 0 to 44.84" },
+    { GOAL(messages, gt, 0), WIDE, true, "is 0 to 44.84" },
+    { GOAL(connections_broken, ge, 0), "row b; connections_broken: 10 20 30", true, NULL },
+    { GOAL(score_mean, within, 0..45), WIDE_SCORE, true, "-4.841 to 44.84" },
+    { GOAL(messages, within, 0..45) AGAINST, "messages: 0 0 0; " WIDE, false, "-4.84 to 44.8" },
+    { GOAL(available_mean, within, 0.1..1), "row b; available_mean: 0.8 0.9 1", true, NULL }, /* Student: to 1.148 */
+    { GOAL(upload_use_max, within, 0.1..1), "row b; upload_use_max: 0.7 0.9 1.1", true, "to 1.397" },
+
     { GOAL(messages, le, 44) ";where = overlay.nodes=4" SWEEP, AT(b, 4) "messages: 1 1" AT(b, 5) "messages: 10 20 30",
       true, NULL },
 
