@@ -2,21 +2,33 @@
 /* Finds the burdens that the cost per delivery hides.  A star and a cascade send equally much, but not from one node. */
 #include "report/answer/quote_private.h"
 #include "report/stored/headline.h"
+#include "report/stored/settings.h"
+#include "scenario/ini.h"
 
 #define NOTABLE_REDUNDANCY 0.05 /* duplicates per useful copy */
 
+/* A count of messages compares rows only if each message carries a whole publication. */
+typedef enum { ALWAYS, IF_WHOLE, IF_SPLIT } Use;
+
 typedef struct {
     const char *metric;
+    Use use;
     Wording words;
     const char *shown_by; /* the metric that can show the difference already; NULL: the cost */
     bool is_part_of_cost; /* then any higher cost shows it, and it counts only from NOTABLE_REDUNDANCY on */
 } Burden;
 
 static const Burden burdens[] = {
-    { "out_degree_max", { "Busiest node", "", { "sends", "send" }, "", "", " copies per publication" }, NULL, false },
-    { "site_bytes", { "Sites", "", { "sends", "send" }, "", "", " between sites" }, NULL, false },
-    { "duplicates", { "Duplicates", "", { "has", "have" }, "", "", " duplicates per run" }, NULL, true },
+    { "out_degree_max",
+      IF_WHOLE,
+      { "Busiest node", "", { "sends", "send" }, "", "", " copies per publication" },
+      NULL,
+      false },
+    { "load_bytes_max", IF_SPLIT, { "Busiest node", "", { "sends", "send" }, "", "", " per run" }, NULL, false },
+    { "site_bytes", ALWAYS, { "Sites", "", { "sends", "send" }, "", "", " between sites" }, NULL, false },
+    { "duplicates", IF_WHOLE, { "Duplicates", "", { "has", "have" }, "", "", " duplicates per run" }, NULL, true },
     { "rpc_executions",
+      ALWAYS,
       { "Server work", "", { "needs", "need" }, "", "", " executions per run" },
       "work_completed",
       false },
@@ -48,13 +60,34 @@ static bool is_hidden(const Samples *samples, const Burden *burden, const GArray
     return false;
 }
 
+static bool is_several(const Ini *settings, const Section *section, const char *key)
+{
+    const char *count = settings_value(settings, section->title, key);
+    return count && !g_str_equal(count, "1");
+}
+
+static bool has_split_publications(const Samples *samples, const GArray *rows)
+{
+    for (guint i = 0; i < rows->len; i++) {
+        RowId row = group_row(rows, i);
+        const Ini *settings = settings_of(samples, row.variant, row.point);
+        g_autoptr(GPtrArray) streams = settings_sections(settings, "workload");
+        for (guint w = 0; w < streams->len; w++)
+            if (is_several(settings, streams->pdata[w], "packets") ||
+                is_several(settings, streams->pdata[w], "packet-groups"))
+                return true;
+    }
+    return false;
+}
+
 GPtrArray *burdens_select(const Overview *overview, const GArray *rows)
 {
     const Samples *samples = overview->samples;
+    Use unfit = has_split_publications(samples, rows) ? IF_WHOLE : IF_SPLIT;
     GPtrArray *columns = g_ptr_array_new_with_free_func((GDestroyNotify)overview_column_free);
     for (const Burden *burden = burdens; burden < burdens + G_N_ELEMENTS(burdens); burden++) {
-        if (!headline_has(samples, burden->metric) || overview_find_column(overview, burden->metric) ||
-            !is_hidden(samples, burden, rows))
+        if (burden->use == unfit || !headline_has(samples, burden->metric) ||
+            overview_find_column(overview, burden->metric) || !is_hidden(samples, burden, rows))
             continue;
 
         OverviewColumn column = { OVERVIEW_METRIC, burden->metric, .scale = cell_scale(samples, burden->metric),

@@ -42,6 +42,16 @@ def burdens():
     equal(thrice / once, 3, "a chain crosses to the other site once, and a star for each of its three nodes")
 
 
+def burdens_of_packets():
+    """A packet is only a part of a copy.  The roots send ten publications of 1 kB to 3 and to 12 children."""
+    said = lines(STAR_AND_CASCADE + "workload.w.packets = 10")["Busiest node"]
+    check(numbers(said) == [30, 120] and "kB" in said, "the busiest node is judged by its bytes", said)
+
+    said = lines("[overlay] nodes = 6; [variant all] overlay.kind = complete; "
+                 "[variant ring] overlay.kind = ring; workload.w.packets = 20")
+    check("Duplicates" not in said, "2 spare copies in 40 packets are not more than 20 whole ones", said)
+
+
 def executions():
     said = dict(of_calls("[variant one]; [variant both]; rpc-client.c.spread = all").points[0].lines)
     equal(numbers(said["Server work"]), [50, 100], "two servers execute each call")
@@ -109,6 +119,7 @@ def unequal_middle_case():
     check("Unequal" in said, "a difference in the middle case is named", said)
 
 
-for test in (burdens, executions, fewest_duplicates_by_failing, source_restarts, borders, claims, unequal_middle_case):
+for test in (burdens, burdens_of_packets, executions, fewest_duplicates_by_failing, source_restarts, borders, claims,
+             unequal_middle_case):
     test()
 end()
