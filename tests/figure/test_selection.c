@@ -27,6 +27,47 @@ static void a_single_row_gets_no_bars_that_repeat_the_summary(void)
     g_assert_true(has_figure_of("[scenario]; answer = hops_mean;" ONE_ROW, "hops_mean"));
 }
 
+#define TWO_ROWS(first, second) \
+    "producer_sent: 10; consumer_taken: " #first "; row b; producer_sent: 10; consumer_taken: " #second
+
+static void a_flat_metric_gets_a_figure_only_if_it_is_first_or_asked_for(void)
+{
+    g_assert_true(has_figure_of(TWO_ROWS(8, 8), "producer_sent"));
+    g_assert_false(has_figure_of(TWO_ROWS(8, 8), "consumer_taken"));
+    g_assert_true(has_figure_of(TWO_ROWS(8, 9), "consumer_taken"));
+    g_assert_true(
+        has_figure_of("[scenario]; answer = producer_sent, consumer_taken;" TWO_ROWS(8, 8), "consumer_taken"));
+}
+
+#define CONNECTS(count) "; producer_sent: 10; socket_planned: 5; socket_completed: " #count ";"
+
+static void missing_connections_get_a_figure_if_rows_can_be_compared(void)
+{
+    g_assert_true(has_figure_of(CONNECTS(4) "row b" CONNECTS(4), "socket_completed"));
+    g_assert_false(has_figure_of(CONNECTS(5) "row b" CONNECTS(5), "socket_completed"));
+    g_assert_false(has_figure_of(CONNECTS(4), "socket_completed"));
+    g_assert_false(
+        has_figure_of("[scenario]; answer = producer_sent" CONNECTS(4) "row b" CONNECTS(4), "socket_completed"));
+}
+
+static bool has_overlay_figure(const char *results)
+{
+    g_autoptr(Samples) samples = invent(results);
+    g_autoptr(GPtrArray) requests = g_ptr_array_new_with_free_func(g_free);
+    plot_choice_default(requests, samples);
+    return plot_is_requested(requests, "overlay");
+}
+
+#define NODES "; node(node) VALUES (0), (1)"
+#define PUBLICATION "; publication(workload, publication) VALUES ('w', 0)"
+
+static void the_overlay_is_drawn_if_nodes_and_a_publication_are_recorded(void)
+{
+    g_assert_true(has_overlay_figure(ONE_ROW NODES PUBLICATION));
+    g_assert_false(has_overlay_figure(ONE_ROW NODES));
+    g_assert_false(has_overlay_figure(ONE_ROW PUBLICATION));
+}
+
 /* Publication n is made at n s, for 1,000 receivers. */
 #define MADE(n, delivered, seconds) \
     "; publication(workload, publication, published_s, expected, delivered) VALUES ('w', " #n ", " #n \
@@ -91,6 +132,9 @@ int main(int argc, char **argv)
     g_test_init(&argc, &argv, NULL);
     g_test_set_nonfatal_assertions();
     CASE(a_single_row_gets_no_bars_that_repeat_the_summary);
+    CASE(a_flat_metric_gets_a_figure_only_if_it_is_first_or_asked_for);
+    CASE(missing_connections_get_a_figure_if_rows_can_be_compared);
+    CASE(the_overlay_is_drawn_if_nodes_and_a_publication_are_recorded);
     CASE(a_picture_shows_the_typical_publication);
     CASE(a_chart_does_not_fold_across_a_failure);
     return g_test_run();
