@@ -211,6 +211,25 @@ static void swept_words_get_a_line_each(void)
         check_description(row, describe_answer);
 }
 
+static void describe_key_metrics(Samples *samples, GString *out)
+{
+    g_autoptr(GArray) chosen = choice_key_metrics(samples);
+    for (guint i = 0; i < chosen->len; i++)
+        g_string_append_printf(out, "%s|", samples_metric(samples, g_array_index(chosen, guint, i)));
+}
+
+static void delivered_copies_are_a_key_metric_only_beside_duplicates(void)
+{
+    static const Described rows[] = {
+        { "consumer_duplicates: 2; consumer_taken: 8; zmq_delivered: 10", "*|zmq_delivered|*" },
+        { "consumer_taken: 8; zmq_delivered: 10; consumer_duplicates: 2", "*|zmq_delivered|*" },
+        { "consumer_duplicates: 0; consumer_taken: 8; zmq_delivered: 10", "consumer_taken|" },
+        { "consumer_taken: 8; zmq_delivered: 10", "consumer_taken|" },
+    };
+    EACH_ROW (row, rows)
+        check_description(row, describe_key_metrics);
+}
+
 #define CASE(name) g_test_add_func("/quotes/" #name, name)
 
 int main(int argc, char **argv)
@@ -218,6 +237,7 @@ int main(int argc, char **argv)
     g_test_init(&argc, &argv, NULL);
     g_test_set_nonfatal_assertions();
     CASE(the_subject_is_what_the_scenario_cares_about);
+    CASE(delivered_copies_are_a_key_metric_only_beside_duplicates);
     CASE(senders_are_ordered_only_by_a_test);
     CASE(a_line_must_say_something);
     CASE(beside_a_chosen_subject_a_value_differs_by_a_third);
