@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "fail.h"
+#include "registry/plugins.h"
 #include "scenario/effect/declarations.h"
 #include "scenario/metrics.h"
 #include "scenario/sections.h"
@@ -55,11 +56,48 @@ static void test_periods_are_declared(void)
     g_assert_cmpuint(found, >=, 20);
 }
 
+static SimTime constant_latency(const void *config, uint32_t a, uint32_t b)
+{
+    return SIM_MS;
+}
+
+static NodeId star_parent(const void *config, NodeId node, Random *random)
+{
+    return 0;
+}
+
+/* The keys of a network stand in parentheses, so they may have the names of the keys of [network]. */
+static void test_added_keys_clash_only_in_a_shared_section(void)
+{
+    typedef struct {
+        double loss;
+        uint32_t nodes;
+    } Config;
+    static const Param params[] = { { "loss", PARAM_SHARE, FIELD(loss), "0 %", 0, 0, "share of lost messages", NULL },
+                                    { "nodes", PARAM_COUNT, FIELD(nodes), "2", 2, 9, "number of nodes", NULL },
+                                    PARAM_END };
+    static const Network network = { .variant = { .name = "own", .params = params, .config_size = sizeof(Config) },
+                                     .latency = constant_latency };
+    static const Overlay overlay = { .variant = { .name = "own", .params = params, .config_size = sizeof(Config) },
+                                     .parent = star_parent };
+
+    g_autoptr(GError) error = NULL;
+    g_assert_true(registry_add_kind(NULL, "network", &network.variant, NULL));
+    g_assert_true(declarations_check_added(NULL));
+
+    g_assert_true(registry_add_kind(NULL, "overlay", &overlay.variant, NULL));
+    g_assert_false(declarations_check_added(&error));
+    g_assert_nonnull(strstr(error->message, "every overlay has the key 'nodes'"));
+}
+
 int main(int argc, char **argv)
 {
     g_test_init(&argc, &argv, NULL);
     g_test_add_func("/declarations/all are valid", test_all_are_valid);
     g_test_add_func("/declarations/conditional metrics are declared", test_conditional_metrics_are_declared);
     g_test_add_func("/declarations/periods are declared", test_periods_are_declared);
+    /* This case is the last one, because its kinds stay in the registry. */
+    g_test_add_func("/declarations/added keys clash only in a shared section",
+                    test_added_keys_clash_only_in_a_shared_section);
     return g_test_run();
 }
