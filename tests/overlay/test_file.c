@@ -4,6 +4,7 @@
 
 #include "graph/format/load.h"
 #include "registry.h"
+#include "scenario/given.h"
 
 extern const Overlay overlay_file;
 
@@ -127,6 +128,27 @@ static void the_choices_list_all_formats(void)
     g_assert_true(overlay_file.from_file);
 }
 
+static void numbers_get_a_warning_only_if_the_file_has_none(void)
+{
+    static const struct {
+        const char *links, *line;
+        bool warns;
+    } rows[] = {
+        { "10 20\n20 30\n", "numbers = file\n", false },
+        { "oslo riga\nriga kiel\n", "numbers = file\n", true },
+        { "oslo riga\nriga kiel\n", "", false },
+    };
+    for (size_t i = 0; i < G_N_ELEMENTS(rows); i++) {
+        g_free(given_file("links.edges", rows[i].links, -1));
+        g_autofree char *text =
+            g_strconcat(NETWORK FLOOD NEWS "[overlay]\nkind = file\npath = links.edges\n", rows[i].line, NULL);
+        g_autoptr(Plan) plan = given_good(text);
+        g_autofree char *warnings = g_strjoinv("\n", plan->warnings);
+        g_assert_cmpint(strstr(warnings, "numbers: has no effect") != NULL, ==, rows[i].warns);
+    }
+    given_remove();
+}
+
 #define CASE(name) g_test_add_func("/overlay/file/" #name, name)
 
 int main(int argc, char **argv)
@@ -138,5 +160,6 @@ int main(int argc, char **argv)
     CASE(errors_name_the_key_and_the_line);
     CASE(several_components_are_refused_before_the_run);
     CASE(the_choices_list_all_formats);
+    CASE(numbers_get_a_warning_only_if_the_file_has_none);
     return g_test_run();
 }
