@@ -76,10 +76,27 @@ static void independent_times_get_the_textbook_width(void)
     g_assert_cmpfloat_with_epsilon(width, 1.98 * sqrt(0.99 * 0.01 / (RUNS * TIMES)) * 1000, 0.3);
 }
 
+/* Three runs have all their times at 10, 50 and 90 ms, so the second one is neither early nor late. */
+static void arrivals_at_the_percentile_count_half(void)
+{
+    g_autoptr(GPtrArray) runs = g_ptr_array_new_with_free_func(g_free);
+    for (uint64_t ms = 10; ms <= 90; ms += 40)
+        g_ptr_array_add(runs, run_times_new(&(HistogramRow){ .low = ms * SIM_MS, .count = TIMES }, 1));
+
+    /* Student's interval of 50 - d, 50 and 50 + d has the half width t d / sqrt(3). */
+    const double t_2 = 4.302653;
+    Estimate median = { .value = 50, .low = 40, .high = 60 };
+    g_autoptr(PooledTimes) pool = pooled_times_new((const RunTimes *const *)runs->pdata, runs->len, INFINITY);
+    g_autofree double *values = pooled_times_contributions(pool, &median, 0.95);
+    for (int r = 0; r < 3; r++)
+        g_assert_cmpfloat_with_epsilon(values[r], 50 + (r - 1) * 10 * sqrt(3) / t_2, 1e-4);
+}
+
 int main(int argc, char **argv)
 {
     g_test_init(&argc, &argv, NULL);
     g_test_add_func("/pooled_times/the_interval_holds_the_true_percentile", the_interval_holds_the_true_percentile);
     g_test_add_func("/pooled_times/independent_times_get_the_textbook_width", independent_times_get_the_textbook_width);
+    g_test_add_func("/pooled_times/arrivals_at_the_percentile_count_half", arrivals_at_the_percentile_count_half);
     return g_test_run();
 }
