@@ -57,6 +57,25 @@ static void a_crash_during_the_replay_keeps_the_past(void)
     live_world_free(world);
 }
 
+static void a_late_viewer_learns_the_age_of_the_replay(void)
+{
+    enum { DELAY_US = 2000 };
+    LiveWorld *world = live_world_open(NULL, NULL);
+    gint64 before = g_get_monotonic_time();
+    g_ptr_array_unref(ask(world, "{\"do\":\"replay\",\"part\":0.25}"));
+    g_usleep(DELAY_US);
+
+    g_autoptr(GPtrArray) answers = g_ptr_array_new_with_free_func(g_free);
+    live_world_look(world, answers);
+    g_autoptr(JsonNode) root = json_from_string(said(answers, "replay"), NULL);
+    JsonObject *replay = json_node_get_object(root);
+    gint64 age = json_object_get_int_member(replay, "age");
+    g_assert_cmpint(age, >=, DELAY_US);
+    g_assert_cmpint(age, <=, g_get_monotonic_time() - before);
+    g_assert_cmpfloat(json_object_get_double_member(json_object_get_object_member(replay, "state"), "part"), ==, 0.25);
+    live_world_free(world);
+}
+
 static void a_change_replaces_the_later_ones_of_its_node(void)
 {
     static const struct {
@@ -488,6 +507,7 @@ int main(int argc, char **argv)
     g_test_init(&argc, &argv, NULL);
     g_test_add_func("/live/a_crash_cuts_a_branch_of_the_tree", a_crash_cuts_a_branch_of_the_tree);
     g_test_add_func("/live/a_crash_during_the_replay_keeps_the_past", a_crash_during_the_replay_keeps_the_past);
+    g_test_add_func("/live/a_late_viewer_learns_the_age_of_the_replay", a_late_viewer_learns_the_age_of_the_replay);
     g_test_add_func("/live/a_change_replaces_the_later_ones_of_its_node", a_change_replaces_the_later_ones_of_its_node);
     g_test_add_func("/live/the_reason_is_the_failure_that_did_harm", the_reason_is_the_failure_that_did_harm);
     g_test_add_func("/live/the_chart_takes_only_dots_and_has_a_limit", the_chart_takes_only_dots_and_has_a_limit);
