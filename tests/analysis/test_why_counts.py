@@ -40,6 +40,15 @@ def cut_that_the_tree_has_noticed():
     check("no working path" in text("why", "s.ini"), "unless all such links are cut")
 
 
+def last_instant_of_a_cut():
+    """The cut drops the publication of 3 s, and that of 4 s in its last nanosecond."""
+    for source, links in (0, "0->1"), (1, "1->0"):
+        file = scenario(f"[overlay] nodes = 2; [workload w] source = {source}; "
+                        f"[failure f] kind = link-cut; links = {links}; at = 2.5 s; until = 4000000001 ns")
+        equal([(c["link"], c["missed"]) for c in ask("why", file, "-j", 1)["culprits"]], [([0, 1], 2)],
+              f"{links}: a cut is the culprit until it ends")
+
+
 def pause_before_delivery():
     """The copy arrives at 1.05 s.  Its timer expires during the pause, so it is delivered at 4 s."""
     file = chain(2, "buffered", 1, "[failure p]\nkind = pause\nnodes = 1\nat = 1.5 s\nuntil = 4 s\n")
@@ -91,6 +100,7 @@ def bad_luck():
 
 alternating_culprits()
 cut_that_the_tree_has_noticed()
+last_instant_of_a_cut()
 pause_before_delivery()
 queue_at_the_end()
 partition_at_the_end()

@@ -56,6 +56,19 @@ static void cells_are_split_like_in_other_programs(void)
     g_assert_cmpstr(error->message, ==, "x.csv:2: closing quote missing");
 }
 
+static void only_a_ruler_below_new_titles_begins_a_second_table(void)
+{
+#define TABLE "| a | b |\n|---|---|\n| 1 | 2 |\n"
+    g_auto(Sheet) grid = { 0 };
+    g_assert_true(open_text(&grid, "+---+---+\n" TABLE "+---+---+\n| 3 | 4 |\n+---+---+\n", NULL));
+    g_assert_cmpuint(grid.rows, ==, 3);
+
+    g_auto(Sheet) two = { 0 };
+    g_autoptr(GError) error = NULL;
+    g_assert_false(open_text(&two, TABLE "\n" TABLE, &error));
+    g_assert_true(g_pattern_match_simple("x.csv:5: *several tables*line 1*", error->message));
+}
+
 static void the_table_decides_what_a_comma_means(void)
 {
     static const struct {
@@ -146,6 +159,7 @@ int main(int argc, char **argv)
     g_test_init(&argc, &argv, NULL);
 #define CASE(name) g_test_add_func("/sheet/" #name, name)
     CASE(cells_are_split_like_in_other_programs);
+    CASE(only_a_ruler_below_new_titles_begins_a_second_table);
     CASE(the_table_decides_what_a_comma_means);
     CASE(decimal_points_and_commas_are_not_mixed);
     CASE(dates_are_read_in_their_usual_forms);

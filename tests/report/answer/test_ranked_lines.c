@@ -78,6 +78,24 @@ static void a_value_without_a_rank_has_its_reason(void)
         check_description(row, describe_answer);
 }
 
+static void calls_that_fail_win_no_lead(void)
+{
+#define COMPLETES(share) "; work_planned: 1000*5; completed_ratio: " #share "/1000*5;"
+#define REPEATS(count) "rpc_repeated_effects: " #count "*5;"
+    static const Described rows[] = {
+        { ASK("rpc_repeated_effects") COMPLETES(980) REPEATS(0) "row b" COMPLETES(1000) REPEATS(7),
+          "* b has 7 *. Not ranked (completes less): a 0.*" },
+        { ASK("rpc_repeated_effects") COMPLETES(995) REPEATS(0) "row b" COMPLETES(1000) REPEATS(7),
+          "* a has 0 *; b 7.*" },
+        { ASK("rpc_repeated_effects") COMPLETES(980) REPEATS(7) "row b" COMPLETES(1000) REPEATS(7),
+          "!*completes less*" },
+        { ASK("rpc_executions") COMPLETES(980) "rpc_executions: 980*5; row b" COMPLETES(1000) "rpc_executions: 1000*5",
+          "*: not ranked (no better direction): *" },
+    };
+    EACH_ROW (row, rows)
+        check_description(row, describe_answer);
+}
+
 static void a_level_that_is_not_reached_gives_no_order(void)
 {
 #define RANDOM_ALL "; delivery_ratio: 10/10*5; histogram latency: " FIVE_TIMES("10e6*10")
@@ -215,6 +233,7 @@ int main(int argc, char **argv)
     CASE(a_line_names_the_first_five_and_the_last);
     CASE(neighbors_are_tested);
     CASE(a_value_without_a_rank_has_its_reason);
+    CASE(calls_that_fail_win_no_lead);
     CASE(a_level_that_is_not_reached_gives_no_order);
     CASE(a_lead_in_the_tail_needs_a_share_that_is_near_the_level);
     CASE(the_cost_of_direct_copies_says_what_counts);
