@@ -28,6 +28,14 @@ draw tree '[overlay]' 'kind = kary-tree' 'arity = 2' 'nodes = 127' '[protocol]' 
 says "a tree" '62 behind one crashed node' '30 behind one crashed node' '92 not reached' '25.8 % reached' \
     'last after 60 ms' 'up to 6 hops'
 
+# In one column, seven panels share the height of a page.  So only some of their rows have room for a label.
+mapfile -t variants < <(for v in {1..7}; do printf '%s\n' "[variant v$v]" "network.jitter = $v us"; done)
+draw low '[overlay]' 'kind = random-regular' 'nodes = 48' 'degree = 3' '[protocol]' 'kind = flood' \
+    '[failure f]' 'kind = crash' 'at = 0 s' 'nodes = 1..14' "${variants[@]}"
+"$BANYAN" plot results/low --columns 1 > /dev/null 2> said && "$here/texts" "$svg"
+outcome $? "low panels: the labels of the rows do not touch"
+says "low panels" hops 2
+
 # In a chain, 25 of the 99 nodes are within the deadline.
 draw late '[scenario]' 'deadline = 255 ms' '[overlay]' 'kind = chain' 'nodes = 100' '[protocol]' 'kind = flood'
 says "a deadline" '25.3 % in time' '74 too late' 'last after 990 ms'
