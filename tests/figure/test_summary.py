@@ -89,8 +89,20 @@ def expected_rows(text, results):
     return rows
 
 
+def has_cut_cost(row, results):
+    """True if a run of the row counts only the messages before a late restart."""
+    db = sqlite3.connect(results / "results.db")
+    found = db.execute("SELECT 1 FROM run JOIN remark ON run = id WHERE variant = ? AND point = ? AND topic = ?",
+                       (row["variant"], row["point"], "note: restart cuts cost")).fetchone()
+    db.close()
+    return found is not None
+
+
 def is_partial(text, row, results):
-    """True for a latency that leaves out over 1 % of the deliveries, apart from those of receivers that departed."""
+    """True for such a cost, and for a latency that leaves out over 1 % of the deliveries, apart from those of receivers
+    that departed."""
+    if row["metric"] == METRICS[2]:
+        return has_cut_cost(row, results)
     if row["metric"] != latency_of(text):
         return False
 
