@@ -16,6 +16,7 @@
 #include "report/stored/account.h"
 #include "report/stored/headline.h"
 #include "report/summary/cell_text.h"
+#include "scenario/own/time_metrics.h"
 
 typedef struct {
     const Samples *samples;
@@ -68,11 +69,11 @@ static const char *cases_of(const char *metric)
     return cases ? cases->share : metric;
 }
 
-/* Other names, such as "completed" or "messages", take none. */
+/* Other names, such as "completed", "messages" or "delivered within 1 s", take none. */
 static bool takes_article(const char *metric)
 {
     g_autofree char *object = measure_object(metric);
-    return !object && (is_delivery_ratio(metric) || measure_is_time(metric));
+    return !object && isnan(time_metric_limit(metric)) && (is_delivery_ratio(metric) || measure_is_time(metric));
 }
 
 /* Returns a noun, or else the heading of the metric's column in quotes. */

@@ -23,6 +23,9 @@ for metric, op, value, is_marked in [
     equal([said.count(MARK), said.count('"g" leaves out')], [is_marked] * 2,
           f"{metric}: only the dead stream is marked")
 
+said = screen(STREAM + "[expect g] metric = within(100 ms); op = ge; value = 99 %; ")
+equal(said.count('The goal is at least 99 % for "delivered within 100 ms'), 1, "a share in time takes no article")
+
 said = screen(STREAM + "[overlay] kind = chain; " + CRASH + "[case inner] [case all] failure.f.nodes = all; ")
 equal([said.count(words) for words in ("5 nodes crash", "source was down", "nodes = all", "could not send")],
       [1, 1, 0, 1], "the screen says each fact once")
