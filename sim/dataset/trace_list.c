@@ -314,6 +314,14 @@ static bool settle_end(List *list, guint row, TraceInterval *session)
     }
 
     g_autofree char *title = title_as_argument(table->titles[list->at[END]]);
+    if (list->at[END] < list->at[START] && !table->source.keys->len) {
+        /* As in node,leave,join.  Exchanged times would turn the outages into uptimes. */
+        g_autofree char *other = title_as_argument(table->titles[list->at[START]]);
+        return sheet_fault(table, row, SIM_ERROR_RANGE, list->draft->error,
+                           "the end is before the start; if the rows are outages, write table(FILE, outage_start = %s, "
+                           "outage_end = %s)", title, other);
+    }
+
     g_autofree char *hint = sheet_choice_hint(table, "duration", title);
     if (session->end < TRACE_UNIX_TIME && !is_time_of_day)
         return sheet_fault(table, row, SIM_ERROR_RANGE, list->draft->error,

@@ -136,6 +136,13 @@ for (meaning, source), percent in zip(offered, (15, 85)):
     says(0, f"nodes are up {percent} %", f"its line for {meaning} works", "check",
          scenario(f"[failure f] kind = churn; trace = {source}"))
 
+write("absences.csv", "node,leave,join\n" + ROWS)
+advice = "table(FILE, outage_start = leave, outage_end = join)"
+says(2, advice, "a node that leaves before it joins has an outage", "check",
+     scenario("[failure f] kind = churn; trace = absences.csv"))
+says(0, "nodes are up 85 %", "and that advice works", "check",
+     scenario(f"[failure f] kind = churn; trace = {advice.replace('FILE', 'absences.csv')}"))
+
 for row in "2026-01-03,25", "2026-01-03,", "2026-01-03,-1", "2026-01-03,noon", "2026-01-03 05:00,3":
     says(2, "log.csv:4: ", f"refused: {row}", "check", churn((*LOG, row + ",a,60"), "outage_start = date, hour = hour"))
 says(2, "conflicts", "a row has one start", "check", churn(LOG, "outage_start = date, start = date"))
