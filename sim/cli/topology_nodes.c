@@ -117,7 +117,7 @@ static void show_use(NodeTable *table, guint column, ColumnUse use, const char *
         topology_row("  in [network]", "%s = column(%s%s)", use == USE_UPLOAD ? "upload" : "download", title,
                      has_unit ? "" : ", Mbit/s");
         if (!has_unit)
-            topology_row("", "the file has no unit; if it is not Mbit/s, write bit/s, kbit/s or Gbit/s");
+            topology_row("", "the file has no unit; if it is not Mbit/s, write another, such as kbit/s or MB/s");
     }
 }
 

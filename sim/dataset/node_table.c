@@ -156,7 +156,7 @@ bool node_table_bandwidth(NodeTable *table, guint row, guint column, const char 
     if (!unit && numeral_read(cell, &numeral) && !*numeral.rest && !title_unit(sheet->titles[column], UNIT_BANDWIDTH)) {
         g_autofree char *title = title_as_argument(sheet->titles[column]);
         return sheet_fault(sheet, row, SIM_ERROR_SYNTAX, error,
-                           "unit missing in '%s'; write column(%s, Mbit/s), or use bit/s, kbit/s or Gbit/s", cell,
+                           "unit missing in '%s'; write column(%s, Mbit/s), or another unit, such as MB/s", cell,
                            title);
     }
 

@@ -55,6 +55,28 @@ static const char *camel_bandwidth_unit(const char *text)
     return bandwidth_unit(word);
 }
 
+/* Returns the unit at the end of a title that cannot have a slash, such as upload_bytes_per_sec or rate_MB_s; or NULL. */
+static const char *per_second_unit(const char *title)
+{
+    g_auto(GStrv) words = g_strsplit_set(title, " _-.([])", -1);
+    guint count = g_strv_length(words);
+    while (count && !*words[count - 1])
+        count--;
+
+    if (count < 2 || g_strcmp0(unit_spelled(words[--count], UNIT_TIME), "s") != 0)
+        return NULL;
+    if (count > 1 && g_ascii_strcasecmp(words[count - 1], "per") == 0)
+        count--;
+
+    /* In upload_k_bytes_per_s, the last words are not the whole unit.  The b of upload_kb_s can mean bytes too. */
+    bool has_prefix = count > 1 && title_match(words[count - 2], "k|m|g|kilo|mega|giga");
+    if (has_prefix || g_str_has_suffix(words[count - 1], "b"))
+        return NULL;
+
+    g_autofree char *spelling = g_strconcat(words[count - 1], "/s", NULL);
+    return unit_spelled(spelling, UNIT_BANDWIDTH);
+}
+
 const char *title_unit(const char *title, Unit unit)
 {
     size_t before;
@@ -77,6 +99,8 @@ const char *title_unit(const char *title, Unit unit)
 
     if (!name && unit == UNIT_BANDWIDTH)
         name = camel_bandwidth_unit(part);
+    if (!name && unit == UNIT_BANDWIDTH)
+        name = per_second_unit(title);
     return name;
 }
 

@@ -73,7 +73,7 @@ static bool read_quantity(Reader *reader, const char *cell, double *value, GErro
         return read_bare_loss(reader, numeral.plain, value, error);
     if (!unit)
         return error_set(error, SIM_ERROR_SYNTAX,
-                         "unit missing in '%s'; write link(%s, Mbit/s), or use bit/s, kbit/s or Gbit/s", cell,
+                         "unit missing in '%s'; write link(%s, Mbit/s), or another unit, such as MB/s", cell,
                          reader->argument);
 
     reader->has_percentages |= kind == UNIT_SHARE;

@@ -179,10 +179,13 @@ check("new no changes" not in shown and "1.10" in shown, "the version 1.10 is no
 BINARY = "host,host_bandwidth_up\na,1 Mibit\nb,1 Mibit\n"
 equal(round(metric("latency_max_ms", "network.upload=column(host_bandwidth_up)", "workload.news.size=128 KiB",
                    "network.header=0 B", "protocol.over=datagram", table=BINARY)), 1010, "128 KiB take 1 s at 1 Mibit")
-for title in "upload_MBps", "uploadMBps":
+for title in "upload_MBps", "uploadMBps", "upload_MB_s", "upload_mbytes_per_sec", "Upload [MB per second]":
     equal(round(metric("latency_max_ms", f"network.upload=column({title})", "workload.news.size=1 MB",
                        "protocol.over=datagram", table=f"host,{title}\na,10\nb,10\n")), 110,
           f"{title} has bytes")
+for title in "upload_kb_s", "upload_k_bytes_per_s":
+    check("Mbit/s" in banyan("topology", write("unclear.csv", f"host,{title}\na,10\nb,20\n")).stdout,
+          f"{title} has no clear unit, so the advice names one")
 check("note" not in banyan("topology", write("bytes.csv", "host,upload_MBps\na,10\nb,20\n")).stdout,
       "topology finds no conflict with its unit")
 says(0, "upload = column(host_bandwidth_up)", "topology suggests such a column of a graph", "topology",
