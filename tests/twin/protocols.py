@@ -42,7 +42,7 @@ class Tree(Flood):
 
 
 class RepairedTree(Flood):
-    """With synchronous heartbeats, and without a limit on the children, a new root or recovery.
+    """With synchronous heartbeats, and without signs of life, a limit on the children, a new root or recovery.
 
     This class was written with knowledge of Banyan's source, so it is less independent than the rest."""
 

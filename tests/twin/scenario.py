@@ -122,7 +122,7 @@ class Scenario:
             heartbeat = self.time(.3, 1)
             self.protocol = {"kind": "tree", "repair": random.choice(["grandparent", "root"]), "clock": "synchronous",
                              "heartbeat": heartbeat, "timeout": int(heartbeat * random.uniform(2.1, 4)),
-                             "retry": self.time(.2, 1), "max-degree": 0, "new-root": "no"}
+                             "retry": self.time(.2, 1), "max-degree": 0, "new-root": "no", "suspect-busy": "yes"}
 
     def draw_access_links(self):
         def rates(feature):
