@@ -124,6 +124,9 @@ def huge_bandwidth(s):
     if "upload" not in s["network"]:
         return dict(a=s, b=changed(s, {"network": "upload=1000000 Gbit/s;download=1000000 Gbit/s"}),
                     metrics=OUTCOME + "|messages$")
+
+    # With equal uplinks, a relay gets a packet just when it has sent the last one, and a nanosecond breaks that tie.
+    s = changed(s, {"network": "upload=uniform(1900000 bit/s, 2100000 bit/s)"})
     return dict(a=s, b=changed(s, {"network": "download=1000000 Gbit/s"}), metrics=OUTCOME + "|messages$")
 
 
