@@ -5,6 +5,7 @@
 
 #include "core/compare.h"
 #include "scenario/defaults/supply.h"
+#include "scenario/node_names.h"
 #include "scenario/sets/sets.h"
 
 enum { QUANTILES = 99 }; /* odd, so that the median is one of them */
@@ -127,7 +128,8 @@ double defaults_other_limits(const Scenario *scenario)
 {
     const NetworkSettings *network = &scenario->network;
     double limit = fmin(median_of(&network->download), median_of(&network->rate));
-    limit = fmin(limit, median_of(&network->link_bandwidth));
+    if (scenario_file(scenario))
+        limit = fmin(limit, median_of(&network->link_bandwidth));
     for (uint32_t i = 0; i < network->class_count; i++)
         limit = fmin(limit, network->class_list[i].download);
     if (!network->sites)
@@ -137,6 +139,8 @@ double defaults_other_limits(const Scenario *scenario)
     double sites;
     if (!parse_number(network->sites, &sites, NULL) || sites < 1)
         sites = sqrt(MAX(scenario->nodes, 1));
+    else if (sites == 1)
+        return limit; /* no message leaves the site */
 
     double of_site = fmin(median_of(&network->site_upload), median_of(&network->site_download));
     return fmin(limit, of_site / fmax(scenario->nodes / sites, 1));

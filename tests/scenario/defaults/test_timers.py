@@ -80,6 +80,8 @@ for network, workload, wanted, what in (
         ("latency = 50 ms\nupload = 8 Mbit/s", "size = 10 kB", "260 ms", "the upload of 16 packets"),
         ("latency = 50 ms\ndownload = 4 Mbit/s", "size = 10 kB", "420 ms", "a narrow downlink"),
         ("latency = 50 ms\nsites = 3\nsite-upload = 4 Mbit/s", "size = 10 kB", "420 ms", "a narrow link of a site"),
+        ("latency = 0 ms\nsites = 1\nsite-upload = 4 Mbit/s", "size = 10 kB", "1 ms", "the unused link of one site"),
+        ("latency = 50 ms\nlink-bandwidth = 4 Mbit/s", "size = 10 kB", "100 ms", "a bandwidth without effect"),
         ("latency = 50 ms", "size = 100 kB", "300 ms", "two round trips of slow start"),
         ("latency = 0 ms", "", "1 ms", "no latency at all")):
     equal(supplied(study(TRIANGLE, PLUMTREE, network, workload), "protocol.timeout1"), wanted, f"timeout1 for {what}")
