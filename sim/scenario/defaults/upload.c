@@ -124,10 +124,23 @@ static double median_of(const Distribution *law)
     return law->kind == LAW_ABSENT ? INFINITY : fmax(distribution_quantile(law, 0.5), 1);
 }
 
-double defaults_other_limits(const Scenario *scenario)
+/* Returns the bandwidth of a typical node: that of a set with half of the nodes, or else that of [network]. */
+static double typical_limit(const Making *making, size_t field)
 {
+    const NodeSets *sets = making->scenario->sets;
+    for (uint32_t s = sets ? sets->count : 0; s-- > 0;) {
+        const Distribution *law = sets_link_value(sets, UINT64_C(1) << s, field);
+        if (law && making_set_share(making, sets->list[s].name) >= HALF)
+            return median_of(law);
+    }
+    return median_of(G_STRUCT_MEMBER_P(&making->scenario->network, field));
+}
+
+double defaults_other_limits(const Making *making)
+{
+    const Scenario *scenario = making->scenario;
     const NetworkSettings *network = &scenario->network;
-    double limit = fmin(median_of(&network->download), median_of(&network->rate));
+    double limit = fmin(typical_limit(making, LINK_FIELD(download)), median_of(&network->rate));
     if (scenario_file(scenario))
         limit = fmin(limit, median_of(&network->link_bandwidth));
     for (uint32_t i = 0; i < network->class_count; i++)
@@ -142,6 +155,7 @@ double defaults_other_limits(const Scenario *scenario)
     else if (sites == 1)
         return limit; /* no message leaves the site */
 
-    double of_site = fmin(median_of(&network->site_upload), median_of(&network->site_download));
+    double of_site =
+        fmin(typical_limit(making, LINK_FIELD(site_upload)), typical_limit(making, LINK_FIELD(site_download)));
     return fmin(limit, of_site / fmax(scenario->nodes / sites, 1));
 }

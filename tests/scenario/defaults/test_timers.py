@@ -86,6 +86,12 @@ for network, workload, wanted, what in (
         ("latency = 0 ms", "", "1 ms", "no latency at all")):
     equal(supplied(study(TRIANGLE, PLUMTREE, network, workload), "protocol.timeout1"), wanted, f"timeout1 for {what}")
 
+for members, key, wanted in (("1", "access = 5 ms", "120 ms"), ("1", "processing = 1 ms", "102 ms"),
+                             ("0 %", "access = 5 ms", "100 ms"), ("1..2", "download = 4 Mbit/s", "420 ms"),
+                             ("1", "download = 4 Mbit/s", "100 ms")):
+    path = study(TRIANGLE, PLUMTREE, workload="size = 10 kB", more=f"[nodes a]\nmembers = {members}\nnetwork.{key}")
+    equal(supplied(path, "protocol.timeout1"), wanted, f"timeout1 if the set {members} has {key}")
+
 MESH = "kind = random-regular\ndegree = 5\nnodes = 100"
 for source in ("0", "random"):
     path = study(MESH, PLUMTREE, "latency = uniform(10 ms, 100 ms)", f"publications = 20\nsource = {source}", runs=3)
