@@ -119,6 +119,17 @@ def gaps_of(times, arrivals):
         yield times[-1] - times[bisect.bisect_right(times, previous)], True
 
 
+def with_skipped(publications, planned):
+    """Adds the planned publications of each source from its first real one on.  Each workload needs its own source."""
+    first = {}
+    for publication in publications:
+        first.setdefault(publication.source, publication.time)
+
+    made = {(p.time, p.source) for p in publications}
+    skipped = [p for p in planned if (p.time, p.source) not in made and p.time > first.get(p.source, math.inf)]
+    return sorted(publications + skipped)
+
+
 def longest_gap(db, run, publications, events):
     """(delivery_gap_max_ms in ns, is open); None if no receiver stayed up.  An open gap wins a tie."""
     arrivals = collections.defaultdict(list)
@@ -141,8 +152,10 @@ def read_run(db, run):
     return publications, events
 
 
-def measure_run(db, run, settings):
-    """The values of one run.  Checks them against the metrics that the run has stored."""
+def measure_run(db, run, settings, planned=()):
+    """The values of one run.  Checks them against the metrics that the run has stored.
+
+    If a source fails, `planned` must have the publications of the same run without failures."""
     publications, events = read_run(db, run)
     stored = {name: rest for name, *rest in db.execute(
         "SELECT name, value, numerator, denominator FROM metric WHERE run = ?", (run,))}
@@ -158,7 +171,7 @@ def measure_run(db, run, settings):
     values["pause_ms"] = max((b.time - a.time for a, b in zip(publications, publications[1:])), default=0) / 1e6
 
     if "delivery_gap_max_ms" in stored and not any(key.startswith("group.") for key in settings):
-        length, is_open = longest_gap(db, run, publications, events)
+        length, is_open = longest_gap(db, run, with_skipped(publications, planned), events)
         assert abs(length / 1e6 - stored["delivery_gap_max_ms"][0]) < 1e-3, run
         values.update(gap_ms=length / 1e6, gap_ended=float(not is_open))
     return values

@@ -69,7 +69,14 @@ def is_close(found, wanted):
     return math.isclose(found, wanted, abs_tol=1e-9)
 
 
-def measure(lines):
+def planned_publications(lines):
+    """{run: publications} of the scenario without its failures, which must be its last sections."""
+    run(scenario(lines.partition(";[failure")[0]), "-j", 1)
+    with contextlib.closing(sqlite3.connect("out/results.db")) as db:
+        return {number: phases.read_run(db, number)[0] for number, in db.execute("SELECT id FROM run").fetchall()}
+
+
+def measure(lines, planned=None):
     """Yields the stored and the recomputed values of each run, in the order of METRICS."""
     for threads in 1, 2:
         run(scenario(lines), "-j", 1, "--threads", threads)
@@ -78,7 +85,8 @@ def measure(lines):
                 stored = dict(db.execute("SELECT name, value FROM metric WHERE run = ?", (number,)))
                 if "delivery_gap_open" in stored:
                     stored["delivery_gap_open"] = 1 - stored["delivery_gap_open"]
-                second = phases.measure_run(db, number, phases.settings_of(db, variant, point))
+                settings = phases.settings_of(db, variant, point)
+                second = phases.measure_run(db, number, settings, planned[number] if planned else ())
                 yield [stored.get(name) for name in METRICS.values()], [second.get(key) for key in METRICS]
 
 
@@ -140,8 +148,9 @@ def separate_restarts():
 
 def generated():
     seen = collections.Counter()
-    for seed in range(100 if SLOW else 12):
-        runs = list(measure(lines := random_scenario(seed)))
+    for seed in range(100) if SLOW else [*range(12), 54]:       # in the last one, the source crashes
+        lines = random_scenario(seed)
+        runs = list(measure(lines, planned_publications(lines)))
         check(all(all(map(is_close, *pair)) for pair in runs), f"random scenario {seed}", f"{lines}\n{runs}")
         seen.update(key for key, value in zip(METRICS, runs[0][0]) if value is not None and value != 1)
     equal(set(seen), set(METRICS), f"each metric has other values than 1: {dict(seen)}")
