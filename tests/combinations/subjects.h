@@ -45,6 +45,9 @@ static const char *const hints[][2] = {
                     "zmq.a.type=DEALER;zmq.b.type=REP;zmq.b.sndbuf=2 kB;zmq.a.rcvbuf=2 kB;zmq.a.rcvhwm=1" },
     { "consumer/priority", "consumer.r.mode=push;consumer.t.mode=push" },
     { "rpc-client/failover", "rpc.a.server=s, m;rpc-client.x.max-attempts=3;rpc-client.x.attempt-timeout=300 ms" },
+    { "rpc-client/retry-token-ratio", "rpc.a.service-time=exponential(300 ms);rpc-client.x.calls=20;"
+                                      "rpc-client.x.max-attempts=3;rpc-client.x.attempt-timeout=300 ms;"
+                                      "rpc-client.x.retry-tokens=4" },
     { "rpc-client/priority", "rpc.a.discipline=priority" },
     { "broker/store-latency", "producer.p.persistent=yes;producer.p.confirm=yes" },
 };
