@@ -69,6 +69,20 @@ static char *rows_of(const Plan *plan)
     return result_rows(result);
 }
 
+/* Returns whether the draft gives these rows when the key is not written at all. */
+static bool has_rows_without(const Draft *draft, const char *key, const char *rows)
+{
+    g_autofree char *prefix = g_strconcat(key, "=", NULL);
+    g_auto(Draft) without = { .sets = g_ptr_array_new() };
+    for (guint i = 0; i < draft->sets->len; i++)
+        if (!g_str_has_prefix(draft->sets->pdata[i], prefix))
+            g_ptr_array_add(without.sets, draft->sets->pdata[i]);
+
+    g_autoptr(Plan) plan = draft_plan(&without);
+    g_autofree char *own = plan ? rows_of(plan) : NULL;
+    return g_strcmp0(own, rows) == 0;
+}
+
 /* Gives the key up to three values.  Fails if one of them has an effect although there is a warning. */
 static Outcome change_key(Draft *draft, const char *key, const Param *param)
 {
@@ -89,7 +103,10 @@ static Outcome change_key(Draft *draft, const char *key, const Param *param)
                 rows = rows_of(plan);
             g_autofree char *other = rows_of(changed);
             bool differs = strcmp(rows, other) != 0;
-            if (differs && warns_about(changed, key))
+
+            /* A warning can concern only the new value, which may have replaced one that has an effect. */
+            if (differs && warns_about(changed, key) &&
+                (warns_about(plan, key) || !has_rows_without(draft, key, other)))
                 g_error("%s has an effect, but a warning denies it", key);
             outcome = differs ? EFFECT : warns_about(changed, key) ? WARNING : SILENCE;
         }
