@@ -108,9 +108,13 @@ def messages(name):
 
 
 def said_of(screen, name):
-    """the set-up, and the line of one variant"""
+    """the set-up, and the line of one variant; if that is silent on relays, also the line to which it refers"""
     head = re.split(r'\nVariants|\n\n', screen)[0]
-    return words(head + ' ' + variants(screen).get(name, ''))
+    line = variants(screen).get(name, '')
+    model = re.search(r'like "([^"]+)"', line)
+    if model and 'relay' not in line:
+        return said_of(screen, model[1])
+    return words(head + ' ' + line)
 
 
 def judge(screen, row, cell, members, source, mode, failure):
