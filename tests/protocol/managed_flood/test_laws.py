@@ -38,8 +38,9 @@ def examine(seed):
     rng = random.Random(seed)
     overlay = rng.choice(OVERLAYS)
     base, managed = surroundings(rng, seed, overlay), rules(rng)
-    over = rng.choice(["", "over = connection"])
-    slots = rng.choice(["", "over-parallel = 1", "over-parallel = 3"]) if over else ""
+    has_connections = rng.choice([False, True])
+    over = "over = connection" if has_connections else "over = datagram"
+    slots = rng.choice(["", "over-parallel = 1", "over-parallel = 3"]) if has_connections else ""
     cancel = "cancel-after = 2" if managed[1] and rng.random() < 0.4 else ""
     harm = keys("network", [rng.choice(["", "loss = 3 %"])])
     harm += keys("failure.f", f"kind = {rng.choice(FAILURES)}".split("\n"))
@@ -52,8 +53,8 @@ def examine(seed):
         "high-limit": harm + keys("protocol", managed + ["over = connection", "over-parallel = 1000"]),
         "unharmed": keys("protocol", managed + [over, slots]),
     }
-    if not over:  # this limit changes nothing, but the nodes then keep state
-        variants["with-state"] = harm + keys("protocol", ["kind = managed-flood", "push = 1000"])
+    if not has_connections:  # this limit changes nothing, but the nodes then keep state
+        variants["with-state"] = harm + keys("protocol", ["kind = managed-flood", "push = 1000", over])
     scenario = base + "".join(f"[variant {name}]\n{lines}" for name, lines in variants.items())
 
     got, _ = metrics(scenario)
