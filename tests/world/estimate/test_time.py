@@ -67,6 +67,12 @@ for name, keys, measured in [
     estimate = seconds(NETWORK + keys)
     check(measured / 2 <= estimate <= 2 * measured, f"{name}: within a factor of two", estimate)
 
+# A connection divides a large publication into pieces of a fixed size, and each piece is an event.
+WHOLE = (f"{NETWORK}[overlay]\nkind = kary-tree\narity = 4\nnodes = 1000\n[protocol]\nkind = tree\nover = connection\n"
+         "[workload w]\nkind = publish\npublications = 1\nsize = 100 MB\n")
+doubled = seconds(WHOLE, "--set=workload.w.size=200 MB") / seconds(WHOLE)
+check(1.7 <= doubled <= 2.2, "twice the bytes on connections take twice the time", doubled)
+
 # CPU seconds of whole commands on a busy machine.  Under churn, drain = auto tries these runs up to four times, and
 # waits for minutes.
 for name, measured in ("churn-tree", 11.2), ("churn-protocols", 3.9):
