@@ -58,19 +58,21 @@ static const char *camel_bandwidth_unit(const char *text)
 /* Returns the unit at the end of a title that cannot have a slash, such as upload_bytes_per_sec or rate_MB_s; or NULL. */
 static const char *per_second_unit(const char *title)
 {
-    g_auto(GStrv) words = g_strsplit_set(title, " _-.([])", -1);
-    guint count = g_strv_length(words);
-    while (count && !*words[count - 1])
-        count--;
+    g_auto(GStrv) parts = g_strsplit_set(title, " _-.([])", -1);
+    g_autofree const char **words = g_new0(const char *, g_strv_length(parts) + 1);
+    guint count = 0;
+    for (char **part = parts; *part; part++)
+        if (**part)
+            words[count++] = *part;
 
     if (count < 2 || g_strcmp0(unit_spelled(words[--count], UNIT_TIME), "s") != 0)
         return NULL;
     if (count > 1 && g_ascii_strcasecmp(words[count - 1], "per") == 0)
         count--;
 
-    /* In upload_k_bytes_per_s, the last words are not the whole unit.  The b of upload_kb_s can mean bytes too. */
-    bool has_prefix = count > 1 && title_match(words[count - 2], "k|m|g|kilo|mega|giga");
-    if (has_prefix || g_str_has_suffix(words[count - 1], "b"))
+    /* Another word before the unit can be a factor, as in upload_k_bytes_per_s.  The b of upload_kb_s can mean bytes. */
+    static const char subjects[] = "upload|download|uplink|downlink|up|down|tx|rx|bandwidth|capacity|speed|rate|in";
+    if ((count > 1 && !title_match(words[count - 2], subjects)) || g_str_has_suffix(words[count - 1], "b"))
         return NULL;
 
     g_autofree char *spelling = g_strconcat(words[count - 1], "/s", NULL);

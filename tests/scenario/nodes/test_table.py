@@ -183,7 +183,7 @@ for title in "upload_MBps", "uploadMBps", "upload_MB_s", "upload_mbytes_per_sec"
     equal(round(metric("latency_max_ms", f"network.upload=column({title})", "workload.news.size=1 MB",
                        "protocol.over=datagram", table=f"host,{title}\na,10\nb,10\n")), 110,
           f"{title} has bytes")
-for title in "upload_kb_s", "upload_k_bytes_per_s":
+for title in "upload_kb_s", "upload_k_bytes_per_s", "upload_thousand_bytes_per_s", "upload (Ki) bytes per s":
     check("Mbit/s" in banyan("topology", write("unclear.csv", f"host,{title}\na,10\nb,20\n")).stdout,
           f"{title} has no clear unit, so the advice names one")
 check("note" not in banyan("topology", write("bytes.csv", "host,upload_MBps\na,10\nb,20\n")).stdout,
