@@ -124,16 +124,24 @@ static double median_of(const Distribution *law)
     return law->kind == LAW_ABSENT ? INFINITY : fmax(distribution_quantile(law, 0.5), 1);
 }
 
-/* Returns the bandwidth of a typical node: that of a set with half of the nodes, or else that of [network]. */
+/* Returns the bandwidth of a typical node: that of a set with most nodes, or else that of [network].  Of two halves, the
+ * slower one decides. */
 static double typical_limit(const Making *making, size_t field)
 {
     const NodeSets *sets = making->scenario->sets;
-    for (uint32_t s = sets ? sets->count : 0; s-- > 0;) {
+    double limit = INFINITY;
+    double others = 1;
+    for (uint32_t s = sets ? sets->count : 0; s-- > 0 && others >= HALF;) {
         const Distribution *law = sets_link_value(sets, UINT64_C(1) << s, field);
-        if (law && making_set_share(making, sets->list[s].name) >= HALF)
-            return median_of(law);
+        double share = making_set_share(making, sets->list[s].name);
+        if (law && share >= HALF) {
+            limit = fmin(limit, median_of(law));
+            others -= share;
+        }
     }
-    return median_of(G_STRUCT_MEMBER_P(&making->scenario->network, field));
+
+    const Distribution *common = G_STRUCT_MEMBER_P(&making->scenario->network, field);
+    return others >= HALF ? fmin(limit, median_of(common)) : limit;
 }
 
 double defaults_other_limits(const Making *making)

@@ -92,6 +92,12 @@ for members, key, wanted in (("1", "access = 5 ms", "120 ms"), ("1", "processing
     path = study(TRIANGLE, PLUMTREE, workload="size = 10 kB", more=f"[nodes a]\nmembers = {members}\nnetwork.{key}")
     equal(supplied(path, "protocol.timeout1"), wanted, f"timeout1 if the set {members} has {key}")
 
+SLOW_HALF = "[nodes a]\nmembers = 0..1\nnetwork.download = 4 Mbit/s\n"
+FAST_HALF = "[nodes b]\nmembers = 2..3\nnetwork.download = 4 Gbit/s\n"
+for network, halves in (("", SLOW_HALF + FAST_HALF), ("", FAST_HALF + SLOW_HALF), ("download = 4 Mbit/s", FAST_HALF)):
+    path = study("kind = ring\nnodes = 4", PLUMTREE, "latency = 50 ms\n" + network, "size = 10 kB", halves)
+    equal(supplied(path, "protocol.timeout1"), "420 ms", "of two halves, the slower one decides")
+
 MESH = "kind = random-regular\ndegree = 5\nnodes = 100"
 for source in ("0", "random"):
     path = study(MESH, PLUMTREE, "latency = uniform(10 ms, 100 ms)", f"publications = 20\nsource = {source}", runs=3)
