@@ -18,7 +18,7 @@ static bool has_note(const RunResult *result, const char *part)
 static RunResult *run_leaf(const char *warmup, const char *keys, const char *failure, uint32_t replication)
 {
     g_autofree char *text =
-        g_strdup_printf("[scenario]\nties = by-number\nduration = 90 s\nwarmup = %s\n"
+        g_strdup_printf("[scenario]\nsettle = 0 s\nties = by-number\nduration = 90 s\nwarmup = %s\n"
                         "[network]\nlatency = 20 ms\n[overlay]\nkind = kary-tree\narity = 4\n"
                         "nodes = 85\n[protocol]\n%s\n[workload w]\nkind = publish\nsource = 84\npublications = 100\n"
                         "interval = 500 ms\nstart = 1 s\n%s\n",
