@@ -7,8 +7,7 @@
 #include "scenario/plan.h"
 
 /* The remedy if a search fails for this reason. */
-#define GOAL_WITHOUT_DELIVERIES \
-    "no replication of the scenario has a delivery to count, so keep a source and a receiver up"
+#define GOAL_WITHOUT_DELIVERIES "no replication of the scenario has a delivery to count, so keep a receiver up"
 
 /* The metric of a goal in some runs. */
 typedef struct {

@@ -63,7 +63,7 @@ def warm_up():
 
 def missing_values():
     _, rows = choose(case("source-may-crash"))
-    equal(outcome(rows, "flood"), ("meets", 1), "runs whose source is down are left out")
+    equal(outcome(rows, "flood")[0], "misses", "runs whose source is down count")
 
 
 def question(seed):

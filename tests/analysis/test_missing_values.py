@@ -10,14 +10,15 @@ CRASH = "[failure c]\nkind = crash\n"
 says(0, "meets its goals with every seed", "without chance, `tune` proves 100 %",
      "tune", write("calm.ini", CHAIN))
 
-down = write("down.ini", CHAIN + CRASH + "nodes = 0\n")
-says(3, "0 source down", "the table of `tune` names the reason", "tune", down)
-says(0, "source was down for 4 of 4 publications", "so does a note of `sensitivity`", "sensitivity", down)
+down = write("down.ini", CHAIN + CRASH + "nodes = 1, 2\n")
+says(3, "4 no receiver", "the table of `tune` names the reason", "tune", down)
+says(0, "No receiver was up for 4 of 4 publications", "so does a note of `sensitivity`", "sensitivity", down)
 for command in "tune", "choose":
     says(3, "has a delivery to count", f"`{command}` does not advise a lower goal", command, down)
 
-ONE_RUN = f"{HERE}/choose/source-may-crash.ini", "--seed=9", "--set=scenario.replications=1"
-says(3, "source down", "this seed crashes the source", "run", *ONE_RUN, "--set=protocol.kind=flood")
+ONE_RUN = (f"{HERE}/choose/source-may-crash.ini", "--seed=3", "--set=scenario.replications=1",
+           "--set=failure.f.spare=source", "--set=group.g.members=1", "--set=workload.news.group=g")
+says(3, "no receiver", "this seed crashes the only receiver", "run", *ONE_RUN, "--set=protocol.kind=flood")
 says(3, "has a delivery to count", "which `choose` says, although other seeds spare it", "choose", *ONE_RUN)
 
 early = write("early.ini", CHAIN + CRASH + "nodes = 2\nat = 2.5 s\n"

@@ -7,7 +7,7 @@ import re
 import subprocess
 from pathlib import Path
 
-from lab import BANYAN, HERE, SLOW, ask, banyan, check, end, equal, run, says, write
+from lab import BANYAN, HERE, SLOW, ask, banyan, check, end, equal, query, run, says, write
 
 # For each kind of failure: its keys, and the mechanisms by which it can make a binary tree miss deliveries.  `node` is
 # a child of the source, and `child` a child of that node.
@@ -110,15 +110,19 @@ def choice_of_the_run():
     equal(why("rare-crash-in-chain")["variant"], "chain", "the variant with the lowest mean is explained")
 
     file = f"{HERE}/choose/source-may-crash.ini"
-    down = [first for first, in run(file, "--set=protocol.kind=flood")(
+    banyan("run", file, "--set=protocol.kind=flood", "-o", "crashes")
+    down = [first for first, in query("crashes")(
         "SELECT replication FROM event JOIN run ON run.id = event.run WHERE kind = 'down' AND node = 0")]
     done = banyan("why", file, "--set=protocol.kind=flood", f"--set=scenario.first-replication={down[0]}")
-    check("slowest of 4 deliveries" in done.stdout, "a first run whose source is down gives way to the next", done)
+    check("the source was down" in done.stdout, "a run whose source is down counts", done)
 
     always = "--set=failure.c.nodes=0", "--set=failure.c.at=0 s"
-    equal(why("crash-in-flight", *always)["expected"], 0, "a source that is always down is no error")
+    answer = why("crash-in-flight", *always)
+    equal(answer["causes"], {"source_down": answer["expected"]}, "a source that is always down causes all misses")
+    equal([(one["name"], one["missed"], one["without"], one["alone"]) for one in answer["disturbances"]],
+          [("failure.c", answer["expected"], 0, answer["expected"])], "they are traced to its crash")
     for option in "--seed=1", "--node=3", "--publication=0", "--variant=default":
-        says(0, "because the source was down", f"but the answer, with {option}",
+        says(0, "because the source, node 0, was down", f"and the story says so, with {option}",
              "why", f"{HERE}/why/crash-in-flight.ini", *always, option)
 
 

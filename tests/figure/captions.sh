@@ -106,9 +106,9 @@ down() {
     "$BANYAN" plot "$1.ini" > list 2>> said
 }
 down commented '#[workload w]' '#kind = publish'
-lacks "$plots/o.svg" 'source is down in this run' "a workload in a comment has no source"
+lacks "$plots/o.svg" 'source is down' "a workload in a comment has no source"
 down varied '[variant only]' 'workload.w.kind = publish'
-has "$plots/o.svg" 'source is down in this run' "the workload of a variant has one"
+has "$plots/o.svg" 'source is down' "the workload of a variant has one"
 
 printf '%s\n' node,outage_start,outage_end 0,2,6 1,4,8 > outages.csv
 draw traced 'kind = ring' '[failure f]' 'kind = churn' 'trace = outages.csv' 'nodes = 5..6' 'mapping = in-order'

@@ -51,17 +51,14 @@ def time_axis():
           "steps of 6 s are stairs: 120 of 176 and 90 of 174 deliveries")
 
     draw(OUTAGE, "failure f.nodes=0; failure f.at=4.5 s; workload w.publications=20; plot t.x=time")
-    check("curve is missing" in caption("t") and not [x for x, _ in points("t") if 4.6 < x < 9.5],
-          "a curve has a gap while the source is down", points("t"))
+    equal({y for x, y in points("t") if 5.1 < x < 9.4}, {0}, "a curve is at 0 while the source is down")
 
     silent = f"{OUTAGE}; workload w.publications=20; plot t.x=time; failure f.at=4.5 s; failure f.nodes=0"
-    for when, change in (("no receiver is up", "failure f.nodes=1..30"),
-                         ("the source is down in all runs", "scenario.replications=3; failure f.at=uniform(3 s, 6 s)")):
-        draw(silent, change)
-        times = [x for x, _ in points("t")]
-        stairs = list(zip(times[::2], times[1::2]))
-        check([any(a <= x <= b for a, b in stairs) for x in (1.5, 7, 15.5)] == [True, False, True],
-              f"and while {when}", stairs)
+    draw(silent, "failure f.nodes=1..30")
+    times = [x for x, _ in points("t")]
+    stairs = list(zip(times[::2], times[1::2]))
+    check([any(a <= x <= b for a, b in stairs) for x in (1.5, 7, 15.5)] == [True, False, True] and
+          "curve is missing" in caption("t"), "it has a gap while no receiver is up", stairs)
 
     draw(silent, "failure f.recover-after=")
     equal(failures("t"), [[(4.5, 4.5)]], "the axis shows a crash of the source after which nothing is published")

@@ -108,7 +108,7 @@ for recovery, expected in ("", [100, 0, 0]), ("recover-after = 4 s\n", [100, 0, 
     check("time" not in files([text("plot", "out")]), "a pipe gets no further path")
 
 study(SOURCE.replace("9500 ms", "uniform(5 s, 15 s)") + "recover-after = 2 s\n", replications=3)
-equal(files(on_terminal())[0], "summary", "at random times, a curve would stay at 100 %, so it is not the main figure")
+equal(files(on_terminal())[0], "interruption", "also if the source crashes at random times")
 
 QUEUE = """[scenario]
 replications = 1

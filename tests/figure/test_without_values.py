@@ -9,8 +9,8 @@ HEAD = "[scenario]\nreplications = 2\nduration = 15 s\n[network]\nlatency = unif
 NO_RECEIVER = "[overlay]\nkind = kary-tree\nnodes = 15\n[protocol]\nkind = tree\n[workload w]\nkind = publish\n" \
     "[failure f]\nkind = crash\nfraction = 100 %\nspare = source\nat = 50 ms\nrecover-after = 20 s\n" \
     "[sweep]\noverlay.arity = 2, 3\n"
-SOURCE_DOWN = "[overlay]\nkind = star\nnodes = 3\n[protocol]\nkind = tree\n[workload w]\nkind = publish\n" \
-    "publications = 10\n[failure f]\nkind = crash\nnodes = 0\nat = 4500 ms\n"
+ALL_DOWN = "[overlay]\nkind = star\nnodes = 3\n[protocol]\nkind = tree\n[workload w]\nkind = publish\n" \
+    "publications = 10\n[failure f]\nkind = crash\nnodes = 1, 2\nat = 4500 ms\n"
 NO_SERVER = "[overlay]\nnodes = 2\n[process a]\nnode = 0\n[process b]\nnode = 1\n[rpc r]\nserver = b\n" \
     "[rpc-client c]\nprocesses = a\nrpc = r\ncalls = 5\n[failure f]\nkind = crash\nnodes = 1\nat = 0 s\n"
 
@@ -28,14 +28,14 @@ title, value = texts("summary")[-2:]
 check(title.endswith("(ms)") and value == "–", "the empty panel has no scale", texts("summary"))
 plot(NO_SERVER + "[plot own]\ny = rpc_latency_mean_ms\n", 2, "a written figure without values is an error")
 
-plot(SOURCE_DOWN, 0, "the source is down during the failure")
-check("source down" in texts("summary") and any(row["metric"] == "latency_p99_ms" for row in data("summary")),
+plot(ALL_DOWN, 0, "all receivers are down during the failure")
+check("no receiver" in texts("summary") and any(row["metric"] == "latency_p99_ms" for row in data("summary")),
       "the summary says so, and shows the latency of the whole stream", texts("summary"))
 
 table = Path("out/plots/summary.table.md").read_text(encoding="utf-8")
-check("| source down |" in table, "the table for a paper has the reason too", table)
+check("| no receiver |" in table, "the table for a paper has the reason too", table)
 
-plot(SOURCE_DOWN + "[nodes leaves]\nmembers = 1..2\n[plot calls]\ny = rpc_calls\n[plot fine]\ny = messages\n"
+plot(ALL_DOWN + "[nodes leaves]\nmembers = 1..2\n[plot calls]\ny = rpc_calls\n[plot fine]\ny = messages\n"
      "[plot part]\nx = time\ny = messages[nodes.leaves]\n", 2, "a figure of a metric that no run has is an error")
 drawn = {path.stem for path in Path("out/plots").glob("*.svg")} & {"calls", "fine", "part"}
 check(drawn == {"fine"}, "the other figures are drawn", drawn)

@@ -1,8 +1,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A second computation of the interruption, from the stored deliveries: values, marks, goals and verdicts.
 
-It needs `[record] deliveries = yes`, and workloads that go to all nodes.  With several workloads, no publication may be
-skipped.  `at` of a failure must be a time or uniform(a, b).  A fixed `drain` must exceed the limit of lateness.
+It needs `[record] deliveries = yes`, and workloads that go to all nodes.
+`at` of a failure must be a time or uniform(a, b).  A fixed `drain` must exceed the limit of lateness.
 Verdicts are not corrected for the number of tests.  All times are whole nanoseconds."""
 import json
 import re
@@ -196,22 +196,13 @@ def read_publications(db, run, outages, first, last, workload=None):
         latency = {node: at - time for node, at in arrivals[number].items() if at - time < stays.get(node, inf)}
         exits = [(stay, latency.get(node, inf)) for node, stay in stays.items() if 0 < stay < inf]
         made[number] = (time, receivers, list(latency.values()), exits)
-    if workload:
-        return list(made.values()), (last - first) / max(len(made) - 1, 1)
-
-    # What a crashed source skipped is not recorded.  Its times follow from the interval, if that is constant.
-    query = "SELECT sum(value) FROM metric WHERE run = ? AND name IN ('publications', 'publications_skipped')"
-    count = int(db.execute(query, (run,)).fetchone()[0])
-    interval = (last - first) / max(count - 1, 1)
-    base = min(made, default=0)     # after a warm-up, the numbers do not start at 0
-    if made and len(made) < count:
-        base = max(base - round((made[base][0] - first) / interval), max(made) + 1 - count, 0)
-    return [made.get(base + i, (first + round(i * interval), 1, [], [])) for i in range(count)], interval
+    return list(made.values()), (last - first) / max(len(made) - 1, 1)
 
 
 def counted(db, run, publications, drain):
     """Leaves out what the source skipped before it began, and what the end of the run has cut off."""
-    begin, = db.execute("SELECT min(published_s) FROM publication WHERE run = ?", (run,)).fetchone()
+    begin, = db.execute("SELECT min(published_s) FROM publication WHERE run = ? AND delivered + payload_messages",
+                        (run,)).fetchone()
     length = db.execute("SELECT length_s FROM run_length WHERE run = ?", (run,)).fetchone()
     end = ns(length[0]) if length else inf
     return [publication for publication in publications if ns(begin) <= publication[0] <= end - drain]

@@ -84,16 +84,16 @@ static void a_failure_happens_before_a_message_at_the_same_time(void)
     g_assert_cmpfloat(metric_value(result, "dropped_node_down"), ==, 1);
 }
 
-static void a_publication_of_a_source_that_is_down_is_not_counted(void)
+static void a_publication_of_a_source_that_is_down_is_missed(void)
 {
     g_autoptr(RunResult) result = chain("", "publications = 2\ninterval = 2 s", CRASH("0", "500 ms") "recover-after = 1500 ms\n");
-    assert_ratios(result, OF(3, 3), OF(3, 3), OF(3, 3));
-    assert_ratio(result, "atomic_ratio", 1, 1);
-    assert_ratio(result, "reach_99_share", 1, 1);
+    assert_ratios(result, OF(3, 6), OF(3, 6), OF(3, 6));
+    assert_ratio(result, "atomic_ratio", 1, 2);
+    assert_ratio(result, "reach_99_share", 1, 2);
     g_assert_cmpfloat(metric_value(result, "publications"), ==, 1);
     g_assert_cmpfloat(metric_value(result, "publications_skipped"), ==, 1);
     g_autoptr(RunResult) none = chain("", ONE, CRASH("0", "500 ms"));
-    g_assert_null(metric_row(none, "delivery_ratio"));                  /* the run has no ratio */
+    assert_ratios(none, OF(0, 3), OF(0, 3), OF(0, 3));
     g_assert_cmpfloat(metric_value(none, "publications_skipped"), ==, 1);
 }
 
@@ -103,8 +103,8 @@ static void random_sources_can_be_up(void)
         "[protocol]\nkind = flood\n[workload w]\nkind = publish\nsource = %s\npublications = 200\ninterval = 500 ms\n"
         "[failure f]\nkind = churn\nsession = exponential(5 s)\ndowntime = exponential(5 s)\n";
     g_autofree char *any = g_strdup_printf(text, "random"), *up = g_strdup_printf(text, "random-up");
-    g_autoptr(RunResult) skipping = run_text(any, 0), result = run_text(up, 0);
-    g_assert_cmpfloat(metric_value(skipping, "publications_skipped"), >, 50);
+    g_autoptr(RunResult) redrawn = run_text(any, 0), result = run_text(up, 0);
+    g_assert_cmpfloat(metric_value(redrawn, "publications_skipped"), ==, 0);
     g_assert_cmpfloat(metric_value(result, "publications_skipped"), ==, 0);
     g_assert_cmpfloat(metric_value(result, "publications"), ==, 200);
     bool used[20] = { false };
@@ -268,7 +268,7 @@ int main(int argc, char **argv)
     CASE(atomic_ratio_needs_a_member_that_stayed_up);
     CASE(churn_does_not_improve_the_ratio);
     CASE(a_failure_happens_before_a_message_at_the_same_time);
-    CASE(a_publication_of_a_source_that_is_down_is_not_counted);
+    CASE(a_publication_of_a_source_that_is_down_is_missed);
     CASE(random_sources_can_be_up);
     CASE(members_that_were_down_have_a_latency);
     CASE(a_chain_has_no_duplicates);

@@ -80,7 +80,7 @@ def the_final_loss():
 def several_sources():
     in_turn = "[overlay] nodes = 4 [workload w] source = 0, 1"
     expect("the stream goes on while one source is up", in_turn + RELAY + "; nodes = 0",
-           interruption_ms=0, interruption_open=0, publications_skipped=3)
+           interruption_ms=0, interruption_open=0, publications_skipped=0)
     expect("it stops while all are down", in_turn + OUTAGE + "; nodes = 0, 1", interruption_ms=3000)
 
 

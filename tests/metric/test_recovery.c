@@ -41,18 +41,15 @@ static void a_calm_run_has_no_connected_part(void)
 
 #define SOURCE_CRASH "[failure f]\nkind = crash\nnodes = 0\nat = 4500 ms\n"
 
-static void a_series_says_when_no_source_is_up(void)
+static void the_ratio_over_time_is_zero_without_a_source(void)
 {
-    g_autoptr(RunResult) back = run(CHAIN, SOURCE_CRASH "recover-after = 2 s");
-    g_assert_cmpfloat(series_at(back, "source_down", 5), ==, 1);
-    g_assert_true(isnan(series_at(back, "source_down", 6)));
-    g_assert_cmpfloat(series_at(back, "source_down", 7), ==, 0);
-
-    g_autoptr(RunResult) lost = run(CHAIN, SOURCE_CRASH);
-    g_assert_cmpfloat(series_at(lost, "source_down", 19), ==, 0);
-
-    g_autoptr(RunResult) two = run(CHAIN, SOURCE_CRASH "[workload v]\nkind = publish\nsource = 3\nstart = 0.5 s");
-    g_assert_true(isnan(series_at(two, "source_down", 5)));
+    g_autoptr(RunResult) result = run(CHAIN, SOURCE_CRASH "recover-after = 2 s");
+    guint zeros = 0;
+    for (guint i = 0; i < result->series->len; i++) {
+        const SeriesRow *row = &g_array_index(result->series, SeriesRow, i);
+        zeros += g_str_equal(row->name, "delivery_ratio") && row->value == 0;
+    }
+    g_assert_cmpuint(zeros, ==, 2); /* the publications of 5 s and 6 s */
 }
 
 static void the_connected_part(void)
@@ -118,7 +115,7 @@ int main(int argc, char **argv)
 {
     g_test_init(&argc, &argv, NULL);
     CASE(a_calm_run_has_no_connected_part);
-    CASE(a_series_says_when_no_source_is_up);
+    CASE(the_ratio_over_time_is_zero_without_a_source);
     CASE(the_connected_part);
     CASE(by_depth_and_age);
     CASE(depths_without_failures);

@@ -64,7 +64,7 @@ shows 0 '20 % at 2 nodes from 0 s 1-3 nodes freeze' "nodes that stay up are coun
 { cat chain.ini; printf '%s\n' '[failure c]' 'kind = churn' 'session = exponential(2 s)' 'downtime = 2 s' \
     'spare = none'; } > absent.ini
 "$BANYAN" run absent.ini --replications 8 > absent.txt 2>&1
-shows 0 ' 10 publications of .* source was down for about [0-9] of 10' "the head counts the publications that were due" words absent.txt
+shows 0 ' 10 publications of' "the head counts the publications that were due" words absent.txt
 
 { cat chain.ini; printf '%s\n' '[failure r]' 'kind = region' 'below = 3' '[sweep]' 'failure.r.effect = crash, isolate'; } > cut.ini
 "$BANYAN" run cut.ini > cut.txt 2>&1

@@ -48,8 +48,8 @@ check(math.isclose(float(RATIO["ci_high"]), -math.log(0.025) / 56), "no delivery
 
 shows(run("", network="latency = euclidean(70ms)"), " 70 ms", "a latency model has its arguments")
 
-run(CRASH + "nodes = 0")
-shows(banyan("plot", "r"), "no run has a delivery ratio.* source was down", "plot explains a missing delivery ratio")
+run(CRASH + "fraction = 100 %")
+shows(banyan("plot", "r"), "no run has a delivery ratio.* No receiver was up", "plot explains a missing delivery ratio")
 
 shows(run("publications = 1", "--set", "scenario.duration=5ms"), r">0\.0", "a pending first delivery gives a bound")
 shows(run(CRASH + "nodes = 14; at = 3 s; recover-after = 2 s", "--set", "scenario.duration=9015ms"), r">82\.8",

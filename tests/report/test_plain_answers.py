@@ -165,13 +165,13 @@ def missing_value():
           said(f"{FIXED}; {TREE}; {ONE}; [sweep]; network.loss = 0 %, 100 %; [expect e]; metric = delivery_ratio; "
                "op = ge; value = 0", "--minimize", "latency_p99_ms", command="tune"), never="–")
 
-    said(f"replications = 2; {FIXED}; {TREE}; {STREAM}; [failure f]; kind = crash; nodes = 0; at = 2 s")
+    said(f"replications = 2; {FIXED}; {TREE}; {STREAM}; [failure f]; kind = crash; fraction = 100 %; at = 2 s")
     ratio = ask("run", "s.ini", "-o", "out")["variants"][0]["metrics"]["delivery_ratio_failure"]
     equal((ratio["mean"], ratio.get("pooled", "absent")), (None, None), "a ratio without a value keeps all its fields")
 
     crash = f"replications = 1; {FIXED}; {TREE}; {STREAM}; [failure f]; kind = crash"
-    for keys, reason in [("nodes = 0; at = 1.2 s; [sweep]; failure.f.recover-after = 1 s, 2 s", "source down"),
-                         ("nodes = 0; [sweep]; failure.f.at = 1.2 s, 2.2 s", "source down"),
+    for keys, reason in [("nodes = 0; at = 1.2 s; [sweep]; failure.f.recover-after = 1 s, 2 s", r"0\.0"),
+                         ("nodes = 0; [sweep]; failure.f.at = 1.2 s, 2.2 s", r"0\.0"),
                          ("fraction = 100 %; [sweep]; failure.f.at = 1.2 s, 2.2 s", "no receiver")]:
         shows(f"failures at different times keep their phase: {keys}", rf"( s 100\.0 {reason} .*){{2}}",
               said(f"{crash}; {keys}"))

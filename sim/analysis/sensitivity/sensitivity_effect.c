@@ -222,7 +222,7 @@ static double deviation_of(bool share, const Reading *values)
     return count > 1 ? sqrt(statistics_mean(around, count, 1 - ALPHA).variance) : 0;
 }
 
-/* True if the change leaves no node that should receive anything, as when the source is down. */
+/* True if the change leaves no node that should receive anything, as when all receivers are down. */
 static bool expects_nothing(const Sensitivity *sensitivity, const ChangedRuns *old, const ChangedRuns *new)
 {
     if (sensitivity->is_second)

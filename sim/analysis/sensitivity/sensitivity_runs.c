@@ -50,7 +50,7 @@ struct Runs {
     RunBudget *budgets;        /* for each variant: that of its changed runs */
     uint64_t count, expected;
     uint32_t screening;      /* the replication of run number 0, counted from first-replication */
-    bool screening_is_empty; /* no delivery is due in it, in some variant as written */
+    bool screening_is_empty; /* nothing can be delivered in it, in some variant as written */
     bool has_bounds;
 };
 
@@ -261,7 +261,8 @@ static void trial_read(Runs *runs, RunRequest request, const Trial *trial)
     Series *series = request.series;
     ChangedRuns *values = &series->values;
     bool expects_nothing =
-        trial->result && trial->scenario->workloads->len && isnan(result_metric(trial->result, "delivery_ratio"));
+        trial->result && trial->scenario->workloads->len &&
+        (isnan(result_metric(trial->result, "delivery_ratio")) || result_metric(trial->result, "publications") == 0);
     runs->screening_is_empty |= expects_nothing && !series->variation && !request.number;
 
     for (guint m = 0; runs->metrics[m]; m++) {
@@ -320,7 +321,7 @@ static bool requests_run(Runs *runs, GArray *requests, GError **error)
     return done;
 }
 
-/* A run whose source is down shows no effect of any key, so the next replication screens instead. */
+/* A run without a source or receiver shows no effect of any key, so the next replication screens instead. */
 static bool screening_find(Runs *runs, GError **error)
 {
     enum { SKIPPED_MOST = 20 };

@@ -44,7 +44,7 @@ static void add_miss(GString *text, const Why *why, const Story *story)
     g_autofree char *reason = why_reason(why, blame);
     bool own = blame->cause == CAUSE_NEVER_SENT;
     bool of_subscription = blame->cause == CAUSE_JOINING || blame->cause == CAUSE_LEFT;
-    if (!story->path->len || own || of_subscription) {
+    if (!story->path->len || own || of_subscription || blame->cause == CAUSE_SOURCE_DOWN) {
         g_string_append_printf(text, ", because %s.", reason);
         if (own && !story->anyway)
             g_string_append(text, " Without failures and loss, the protocol misses other nodes instead.");
@@ -100,8 +100,9 @@ static char *story_text(const Why *why, const WhyRun *run)
         g_string_append_printf(text, " of \"%s\"", workload);
 
     g_autofree char *published = why_moment_text(MAX(story->published, 0));
-    g_string_append_printf(text, " (sent at %s", published);
-    if (story->publisher != NODE_NONE) {
+    bool was_sent = story->blame.cause != CAUSE_SOURCE_DOWN;
+    g_string_append_printf(text, " (%s at %s", was_sent ? "sent" : "due", published);
+    if (was_sent && story->publisher != NODE_NONE) {
         g_autofree char *publisher = why_node_name(why, story->publisher);
         g_string_append_printf(text, " by node %s", publisher);
     }

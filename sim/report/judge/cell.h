@@ -56,7 +56,7 @@ enum {
 typedef struct JudgedCell {
     Estimate estimate;   /* `count` is the number of its runs; with `cut`, it is a lower bound */
     guint marks;         /* without those of its row */
-    const char *missing; /* static words in place of the value, such as "source down"; else NULL */
+    const char *missing; /* static words in place of the value, such as "no receiver"; else NULL */
 } JudgedCell;
 
 JudgedCell cell_judge(const Samples *samples, guint variant, guint point, const char *metric);

@@ -55,7 +55,7 @@ typedef struct {
     Pairing *pairings;
 } Overview;
 
-/* headline_metric(), or the ratio after the failure if the source is down during all of it in all rows. */
+/* The delivery ratio that the overview shows. */
 const char *overview_delivery(const Samples *samples);
 
 /* If that ratio is of a failure: when its publications were sent, such as "during the failure". */

@@ -110,7 +110,7 @@ const WhyTrial *ablation_paths(Ablation *ablation, SuspectSet removed, GError **
 
 /* True if a publication of the real run counts, and the question is about it. */
 bool ablation_is_asked(const Ablation *ablation, uint32_t publication);
-bool ablation_selects(const Ablation *ablation, uint32_t publication); /* the same, even if it was not made */
+bool ablation_selects(const Ablation *ablation, uint32_t publication); /* the same, even if it does not count */
 
 /* Returns how many bits these publications have in WhyTrial.missed or WhyTrial.late. */
 uint64_t ablation_asked(const Ablation *ablation, const uint64_t *bits);

@@ -14,9 +14,6 @@
 #define ZIGZAG(name, value, steps) \
     "x = time; y = " name "; series " name ": -; series(name, time_s, value) SELECT '" name "', n, " value \
     " FROM numbers WHERE n <= " #steps
-#define NO_SOURCE(from, until) \
-    "; publications_skipped: 1; series(name, time_s, value) VALUES ('source_down', " #from ", 1), " \
-    "('source_down', " #until ", 0)"
 #define LONGER "; UPDATE series SET time_s = 2 * time_s"
 
 static const FigureCase steps[] = {
@@ -67,8 +64,6 @@ static const FigureCase gaps[] = {
     { "a publication without a latency", LATENCY "10 - 20; series delivery_ratio: 1 0 1", "x: 0 1 2 3" },
     { "the source is down", RATIO "1 -*3 1; publications_skipped: 1" OUTAGE(2, 4), "x: 0 2 4 5" },
     { "the same with longer steps", RATIO "1 -*3 1; publications_skipped: 1" LONGER OUTAGE(4, 8), "x: 0 4 8 10" },
-    { "the source is down within a step", RATIO "1 0.5 1" NO_SOURCE(1.25, 1.75),
-      "x: 0 1 1 1.25 1.75 2 2 3; mean: 100*2 50*4 100*2" },
     { "no receiver is up", RATIO "1 -*3 1; run_facts(without_receiver) VALUES (1)" OUTAGE(2, 4), "x: 0 2 4 5" },
     { "an outage from step to step", RATIO "1 -*3 1; publications_skipped: 1" OUTAGE(0, 5), "x: 0 1 4 5" },
     { "a longer outage is of another node", RATIO "1 -*3 1; publications_skipped: 1" OUTAGE(2, 6), "x: 0 4 4 5" },

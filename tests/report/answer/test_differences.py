@@ -70,16 +70,6 @@ def fewest_duplicates_by_failing():
     check("best at 50 ms" in said and "completes less at 2 s" in said, "no duplicates by failing are not best", said)
 
 
-def source_restarts():
-    """The cut costs the chain one of its two receivers."""
-    crash = "[failure f] kind = crash; nodes = 0; at = 2.5 s; recover-after = 3 s; "
-    said = lines(crash + "[failure cut] kind = link-cut; links = 1-2; at = 0 s; [variant chain] [variant star] "
-                 "overlay.kind = star")["Delivery"]
-    check(numbers(said) == [100, 50] and "after the failure" in said, "the publications after a restart count", said)
-    check("source down" in lines(crash.replace("; recover-after = 3 s", "") + "[variant a] [variant b]")["Delivery"],
-          "without a restart, there are none")
-
-
 def borders():
     """The copies need 1 and 2 hops in the chain, and 1 in the star."""
     study = ("[scenario] deadline = 100 ms; [variant chain] [variant star] overlay.kind = star; "
@@ -119,7 +109,7 @@ def unequal_middle_case():
     check("Unequal" in said, "a difference in the middle case is named", said)
 
 
-for test in (burdens, burdens_of_packets, executions, fewest_duplicates_by_failing, source_restarts, borders, claims,
+for test in (burdens, burdens_of_packets, executions, fewest_duplicates_by_failing, borders, claims,
              unequal_middle_case):
     test()
 end()

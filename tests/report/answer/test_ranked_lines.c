@@ -152,18 +152,16 @@ static void the_cost_of_direct_copies_says_what_counts(void)
 
 static void a_condition_names_its_rows(void)
 {
-#define SKIPS ALL "publications_skipped: 1;"
 #define BEHIND "; completed_ratio: 1; completion_mean_ms: 5; completion_growing: 1;"
 #define IN_TIME "; completed_ratio: 1; completion_mean_ms: 5;"
 #define LINE(name) AT(name, 4) ALL AT(name, 5) ALL
 #define ELEVEN LINE(b) LINE(c) LINE(d) LINE(e) LINE(f) LINE(g) LINE(h) LINE(i) LINE(j) LINE(k) LINE(l)
 #define DEADLINES "[variant a]; scenario.deadline = 1 s; [variant b]; scenario.deadline = 2 s;"
     static const Described rows[] = {
-        { SKIPS "row b" SKIPS, "* Source the source is down *" },
-        { SKIPS "row b" ALL "publications_skipped: 0", "* Source for a, the source is down *" },
-        { AT(a, 4) SKIPS AT(a, 5) SKIPS AT(b, 4) ALL AT(b, 5) SKIPS,
-          "* Source for a and b at nodes = 5, the source *" },
-        { AT(a, 4) SKIPS AT(a, 5) ALL, "* Source for the rows at nodes = 4, *" },
+        { AT(a, 4) ALL REMARK(REMARK_START) AT(a, 5) ALL REMARK(REMARK_START) AT(b, 4) ALL AT(b, 5)
+              ALL REMARK(REMARK_START),
+          "* Timing for a and b at nodes = 5, nodes crash *" },
+        { AT(a, 4) ALL REMARK(REMARK_START) AT(a, 5) ALL, "* Timing for the rows at nodes = 4, *" },
         { ALL OVERLOADED "row b" ALL, "*first: Overload for a, a link *" },
         { ALL REMARK(REMARK_UNCHECKED_EXCESS) "row b" ALL, "* Overload for a, *" },
         { ALL OVERLOADED "row b" ALL GOAL(delivery_ratio, ge, 0.5), "!*Overload*" },

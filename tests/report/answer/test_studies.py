@@ -279,12 +279,12 @@ def conditions():
         "by their deliveries; another command separates them")
 
     lines = study("source-crash")
-    check(list(lines)[0] == "Source" and not numbers(lines["Delivery"]), "a source that is down comes first", lines)
+    equal(numbers(lines["Delivery"])[0], 0, "a source that is down delivers nothing")
 
-    cases = "[case calm] [case dead] failure.f.kind = crash; failure.f.nodes = 0; failure.f.at = 4.5 s; "
-    has(by_hand(RING + cases).conditions["Source"], "^for case dead, the", "a case is named once for all variants")
-    has(by_hand(RING + "workload.w.source = 1; " + cases).conditions["Source"], "^for a with case dead, the",
-        "but with the variant, if only one has this source")
+    cases = "[case calm] [case slow] network.upload = 4 kbit/s; "
+    has(by_hand(RING + cases).conditions["Overload"], "^for case slow, a", "a case is named once for all variants")
+    has(by_hand(RING + "workload.w.size = 10 B; " + cases).conditions["Overload"], "^for a with case slow, a",
+        "but with the variant, if only one is overloaded")
 
     lines = study("nofail")
     check("healthy" in lines["Period"] and min(numbers(lines["Speed"])) > 10, "a variant without a failure", lines)
@@ -323,10 +323,10 @@ def conditions():
     slow = changed("call-or-queue", "clerk.service-time = exponential(20 ms)", "clerk.service-time = 400 ms")
     check("queue" in slow["Backlog"] and "ever longer" in slow["Backlog"], "a clerk does 2.5 of 5 orders per second")
 
-    answer = by_hand("[workload idle] kind = publish; source = 2; "
+    answer = by_hand("[workload idle] kind = publish; publications = 0; "
                      "[variant a] failure.f.kind = crash; failure.f.nodes = 2; failure.f.at = 0 s; "
                      "[variant b] failure.g.at = 0 s; failure.g.nodes = 2; failure.g.kind = crash")
-    equal(list(answer.conditions), ["Source"], "an idle workload and the order of lines are no conditions")
+    equal(list(answer.conditions), [], "an idle workload and the order of lines are no conditions")
 
 
 def values_without_rank():
@@ -349,9 +349,9 @@ def values_without_rank():
                      "[variant c] workload.w.publications = 2")
     equal(numbers(lines_of(answer)["Result"]), [5, 10, 2], "a metric without a direction keeps the order")
 
-    for victims in "nodes = 0", "fraction = 100 %":
+    for victims, wanted in ("nodes = 0", "^both reach 0.0 %"), ("fraction = 100 %", "^no value"):
         answer = by_hand(f"[failure f] kind = crash; {victims}; at = 0 s; [variant a] [variant b]")
-        has(lines_of(answer)["Delivery"], "^no value", f"a crash with {victims}")
+        has(lines_of(answer)["Delivery"], wanted, f"a crash with {victims}")
 
     lines = lines_of(by_hand("[workload w] publications = 40; [variant lossy] network.loss = 30 %; [variant full] "
                              "network.upload = 6 kbit/s"))

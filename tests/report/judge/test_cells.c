@@ -17,6 +17,7 @@
 #define DURING(due, skipped, without_receiver) \
     "; run_facts(first_due_s, has_failure, publications_due_during, skipped_during, without_receiver_during) " \
     "VALUES (0, 1, " #due ", " #skipped ", " #without_receiver ")"
+#define SOME_LACK_RECEIVERS "; UPDATE run_facts SET without_receiver = 2"
 #define PART(receivers, reached) \
     "delivery_ratio[nodes.x]: 1/" #receivers \
     "; delivery_ratio_all[nodes.x]: 1/4; publications[nodes.x]: 4; reach_50_share[nodes.x]: 1/" #reached
@@ -42,13 +43,13 @@ static void a_cell_has_its_marks(void)
         { "recovery_ms: 5; recovered_share: 1/2; delivery_ratio: 8/9; missed_by_departure: 1", MARK(PARTIAL) },
 
         { "latency_p99_ms: 5 -; delivery_ratio: 1/1 -", MARK(SOME_RUNS) },
-        { "latency_p99_ms: 5 -; delivery_ratio: 1/1 -; publications_skipped: 0 1", MARK(ABSENCE) },
-        { "latency_p99_ms: 5 -; delivery_ratio: 1/1*2; publications_skipped: 0 1", MARK(SOME_RUNS) },
-        { "delivery_ratio: 1/1; publications_skipped: 1", MARK(ABSENCE) },
-        { "delivery_ratio_before: 1/1; publications_skipped: 1", 0 },
-        { "delivery_ratio_after: 1/1; publications_skipped: 1", 0 },
-        { "delivery_ratio_end: 1/1; publications_skipped: 1", 0 },
-        { "delivery_ratio_end: 1/1 -; publications_skipped: 1 1", MARK(ABSENCE) },
+        { "latency_p99_ms: 5 -; delivery_ratio: 1/1 -" NO_RECEIVER(1), MARK(ABSENCE) },
+        { "latency_p99_ms: 5 -; delivery_ratio: 1/1*2" NO_RECEIVER(1), MARK(SOME_RUNS) },
+        { "delivery_ratio: 1/2; publications_skipped: 1", 0 },
+        { "delivery_ratio_before: 1/1" NO_RECEIVER(1), 0 },
+        { "delivery_ratio_after: 1/1" NO_RECEIVER(1), 0 },
+        { "delivery_ratio_end: 1/1" NO_RECEIVER(1), 0 },
+        { "delivery_ratio_end: 1/1 -" NO_RECEIVER(1), MARK(ABSENCE) },
         { "delivery_ratio: 1/1" NO_RECEIVER(1), MARK(ABSENCE) },
         { PART(3, 3) NO_RECEIVER(0) "; [nodes x]", MARK(ABSENCE) },
         { PART(3, 3) NO_RECEIVER(1), MARK(ABSENCE) },
@@ -57,8 +58,8 @@ static void a_cell_has_its_marks(void)
         { PART(3, 4) NO_RECEIVER(1), 0 },
         { PART(3, 3) "; [nodes x]", 0 },
         { "delivery_ratio_all: 1/2" NO_RECEIVER(1), 0 },
-        { "delivery_ratio_failure: 1/1; publications_skipped: 1" DURING(5, 0, 0), 0 },
-        { "delivery_ratio_failure: 1/1; publications_skipped: 1" DURING(0, 0, 0), MARK(ABSENCE) | MARK(WHOLE_STREAM) },
+        { "delivery_ratio_failure: 1/1" DURING(5, 0, 0) SOME_LACK_RECEIVERS, 0 },
+        { "delivery_ratio_failure: 1/1" DURING(0, 0, 0) SOME_LACK_RECEIVERS, MARK(ABSENCE) | MARK(WHOLE_STREAM) },
         { "delivery_ratio: 1/1" DURING(0, 0, 0), 0 },
 
         { "delivery_ratio: 1/2", 0 },
@@ -119,12 +120,11 @@ static void an_empty_cell_has_a_reason(void)
     static const struct {
         const char *metric, *results, *reason;
     } rows[] = {
-        { "delivery_ratio", "publications_skipped: 2" NO_RECEIVER(2), ABSENCE_SOURCE },
-        { "latency_p99_ms", "publications_skipped: 2" NO_RECEIVER(3), ABSENCE_RECEIVER },
+        { "latency_p99_ms", "publications: 3" NO_RECEIVER(3), ABSENCE_RECEIVER },
         { "delivery_ratio", "publications: 0; run_facts(has_failure) VALUES (0)", ABSENCE_PUBLICATION },
         { "delivery_ratio", "publications_skipped: 2", "not measured" },
         { "delivery_ratio_during", "delivery_ratio: 1/1" DURING(2, 0, 2), ABSENCE_RECEIVER },
-        { "delivery_ratio_end", "delivery_ratio: 1/1; publications_skipped: 2" DURING(2, 2, 0), ABSENCE_SOURCE },
+        { "delivery_ratio_end", "delivery_ratio: 1/1" DURING(2, 0, 2) SOME_LACK_RECEIVERS, ABSENCE_RECEIVER },
         { "delivery_ratio_end", "delivery_ratio: 1/1" NO_RECEIVER(1), "no failure" },
         { "delivery_ratio_after", "delivery_ratio: 1/1" NO_RECEIVER(1), "no failure" },
         { "delivery_ratio_stayed", "delivery_ratio: 1/1" NO_RECEIVER(1), "not measured" },
@@ -137,9 +137,7 @@ static void an_empty_cell_has_a_reason(void)
         { "interruption_ms", "delivery_ratio: 1/1", "no failure" },
         { "interruption_ms", "delivery_ratio: 1/1" CRASH, CELL_NOT_MID_STREAM },
         { "interruption_ms", "interruption_ms: 0/0; delivery_ratio: 1/1" CRASH, CELL_UNDEFINED },
-        { "interruption_ms",
-          "interruption_ms: 0/0; delivery_ratio: 1/1" CRASH DURING(2, 0,
-                                                                   2) "; UPDATE run_facts SET without_receiver = 2",
+        { "interruption_ms", "interruption_ms: 0/0; delivery_ratio: 1/1" CRASH DURING(2, 0, 2) SOME_LACK_RECEIVERS,
           ABSENCE_RECEIVER },
         { "interruption_ms", "interruption_ms: 0/0; delivery_ratio: 1/1; delivery_ratio_end: 1/1" CRASH DURING(2, 0, 2),
           CELL_UNDEFINED },
@@ -162,13 +160,15 @@ static void a_footnote_counts_the_absences(void)
     static const struct {
         const char *results, *count;
     } rows[] = {
-        { "publications: 7 7; publications_skipped: 3 3", "for 3 of 10 publications" },
-        { "publications: 7 7 6; publications_skipped: 3 3 4", "for about 3 of 10 publications" },
+        { "publications: 7 7; publications_skipped: 3 3" NO_RECEIVER(3), "for 3 of 10 publications" },
+        { "publications: 10*3" NO_RECEIVER(3) "; UPDATE run_facts SET without_receiver = 4 WHERE run < 100",
+          "for about 3 of 10 publications" },
         { PART(3, 3) NO_RECEIVER(0) "; [nodes x]", "in a node set" },
-        { "publications: 7 10; publications_skipped: 3 0", "in 1 of 2 runs" },
-        { "publications: 7; publications_skipped: 3; row b {\"overlay.nodes\": 5}; publications: 5; publications_skipped: 5",
+        { "publications: 10 10" NO_RECEIVER(3) "; UPDATE run_facts SET without_receiver = 0 WHERE run < 100",
+          "in 1 of 2 runs" },
+        { "publications: 10" NO_RECEIVER(3) "; row b {\"overlay.nodes\": 5}; publications: 10" NO_RECEIVER(5),
           "3-5 of 10" },
-        { "publications: 7; publications_skipped: 3; row b {\"overlay.nodes\": 5}; publications: 9; publications_skipped: 3",
+        { "publications: 10" NO_RECEIVER(3) "; row b {\"overlay.nodes\": 5}; publications: 12" NO_RECEIVER(3),
           "for some" },
         { "publications: 9" NO_RECEIVER(2) "; row b {\"overlay.nodes\": 5}; publications: 5",
           "for 2 of 9 publications" },

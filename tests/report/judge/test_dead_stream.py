@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A goal covers the publications that were made.  If a stream dies, the verdict says so."""
+"""A goal covers the publications that had a receiver.  If all receivers die, the verdict says so."""
 from by_hand import scenario
 from lab import banyan, end, equal
 
@@ -19,14 +19,15 @@ for metric, op, value, is_marked in [
         ("delivery_ratio", "ge", "99 %", True), ("within(100 ms)", "ge", "99 %", True),
         ("delivery_ratio_before", "ge", "99 %", False), ("messages", "le", "1000", False)]:
     goal = f"[expect g] metric = {metric}; op = {op}; value = {value}; "
-    said = screen(STREAM + CRASH + goal + "[variant receiver] [variant all] failure.f.nodes = all; ")
+    said = screen(STREAM + CRASH + goal + "[variant receiver] [variant all] failure.f.nodes = 1..4; ")
     equal([said.count(MARK), said.count('"g" leaves out')], [is_marked] * 2,
           f"{metric}: only the dead stream is marked")
 
 said = screen(STREAM + "[expect g] metric = within(100 ms); op = ge; value = 99 %; ")
 equal(said.count('The goal is at least 99 % for "delivered within 100 ms'), 1, "a share in time takes no article")
 
-said = screen(STREAM + "[overlay] kind = chain; " + CRASH + "[case inner] [case all] failure.f.nodes = all; ")
-equal([said.count(words) for words in ("5 nodes crash", "source was down", "nodes = all", "could not send")],
-      [1, 1, 0, 1], "the screen says each fact once")
+for metric, op, value in ("delivery_ratio", "ge", "99 %"), ("latency_p99_ms", "le", "100 ms"):
+    goal = f"[failure f] nodes = 0; [expect g] metric = {metric}; op = {op}; value = {value}; "
+    done = banyan("run", scenario(STREAM + CRASH + goal), "--fresh")
+    equal([done.returncode, done.stdout.count(MARK)], [3, 0], f"{metric}: a dead source misses the goal, without a mark")
 end()

@@ -61,9 +61,6 @@ static void a_winner_needs_a_significant_difference(void)
 #define VARIANT_A "; [failure f]; kind = crash; at = 2 s; [variant a];"
 #define LIMIT(ms) "; interruption_limit_ms: " #ms "*5"
 #define AFTER(ms) "; delivery_ratio: 1/1*5; histogram(name, low, count) VALUES ('latency', " #ms "000000, 1)"
-#define NO_SOURCE \
-    "; publications_skipped: 2*5; run_facts(first_due_s, has_failure, publications_due_during, skipped_during) " \
-    "VALUES (0, 1, 2, 2)"
 
 /* Of 200 expected cases, 197 take `fast` ms.  The 99th percentile of all of them is the fastest of the others. */
 #define TAIL(metric, ratio, name, fast, slow, others) \
@@ -147,8 +144,6 @@ static const struct {
       OBSTACLE_LENIENT },
     { SMALL LIMIT(50) AFTER(40) EXACT LARGE LIMIT(10) AFTER(60) EXACT "; DELETE FROM run WHERE id > 100",
       OBSTACLE_NONE },
-    { SMALL LIMIT(50) AFTER(40) LARGE LIMIT(10) NO_SOURCE, OBSTACLE_NONE },
-    { SMALL LIMIT(50) NO_SOURCE LARGE LIMIT(10) NO_SOURCE, OBSTACLE_LENIENT },
 };
 
 static void an_unfair_comparison_has_an_obstacle(void)
@@ -278,7 +273,8 @@ static void a_lead_lasts_while_more_has_arrived(void)
         { SURELY("1/2", "10") B SURELY("2/2", "41 90"), "a up to 40 ns, then b:*" },
         { SURELY("2/2", "40 90") B SURELY("1/2", "10") "; remark(topic) VALUES ('end')", "not comparable:*" },
         { SURELY("2/2", "10 10") B SURELY("1/2", "20") "; remark(topic) VALUES ('end')", "a:*" },
-        { SURELY("2/2", "10 10") B SURELY("1/2", "20") "; publications_skipped: 1", "not comparable:*" },
+        { SURELY("2/2", "10 10") B SURELY("1/2", "20") "; UPDATE run_facts SET without_receiver = 1 WHERE run = 2",
+          "not comparable:*" },
         { SURELY("3/4", "20*3") B SURELY("4/4", "10 10 90 90"), "depends on the limit:*" },
         { SURELY("100/100", "20*100") B SURELY("99/100", "10*99"), "b up to 15 ns, then a:*" },
         { SURELY("101/101", "20*101") B SURELY("100/101", "10*100"), "b up to 15 ns, then unclear:*" }, /* 99.0 % */

@@ -111,13 +111,16 @@ def recount(results, run, ratio):
     """Returns the number of expected deliveries, and the delays (ms) of those made: all, and those without a break."""
     present, source_down = presence(results, run)
     due = [INTERVAL_S * number for number in range(PUBLICATIONS)]
-    due = [time for time in due if not any(begin <= time < end for begin, end in source_down)]
 
     (first, last), = results.rows("SELECT first_due_during_s, last_due_during_s FROM run_facts WHERE run = ?", run)
     if ratio != "delivery_ratio" and first is not None:
         due = [time for time in due if first <= time <= last]
     present_until = {(time, node): end for time in due for node, periods in present.items()
                      for begin, end in periods if begin <= time < end}
+    for time in due:
+        is_unsent = any(begin <= time < end for begin, end in source_down)
+        if is_unsent and not any((time, node) in present_until for node in present):
+            present_until |= {(time, node): time for node in present}
 
     delays, unbroken = [], []
     for number, node, time in results.rows("SELECT publication, node, delivered_s FROM delivery WHERE run = ?", run):

@@ -64,7 +64,7 @@ def has_right_star(cell, name, row):
     is_low = name.startswith("latency") and float(row[ratio]["mean"]) < (1 if name == "latency_max_ms" else 0.99)
     has_departures = float(row.get("missed_by_departure", {"mean": 0})["mean"]) > 0     # they can explain the misses
     omits = row[name]["n"] != row["events"]["n"] or (is_low and not has_departures)
-    may_omit = is_low or (name.startswith("delivery_ratio") and float(row["publications_skipped"]["mean"]) > 0)
+    may_omit = is_low
     if name in COSTS:       # a pooled cost also has the messages of the runs without a delivery
         omits, may_omit = False, omits
     return omits <= ("*" in cell) <= (omits or may_omit)

@@ -147,11 +147,11 @@ def exports():
     equal(names - set(re.findall(r"^[^\s:]+", everything, re.M)), set(), "--all names every metric")
 
 
-def source_down():
-    study("ab", {}, "[failure g] kind = crash; nodes = 0; at = 0 s; ")
+def no_receiver():
+    study("ab", {}, "[failure g] kind = crash; fraction = 100 %; at = 0 s; ")
     screen = text("compare", "out", "--details")
-    equal(next(iter(tables(screen).values()), None), [{"a": "source down", "b": "source down"}],
-          "without a source, there is no ratio to subtract")
+    equal(next(iter(tables(screen).values()), None), [{"a": "no receiver", "b": "no receiver"}],
+          "without a receiver, there is no ratio to subtract")
     check("nan" not in words(screen).split(), "and no other number is undefined", screen)
 
 
@@ -163,5 +163,5 @@ for first_seed in range(1, 100 if SLOW else 2, 10):
     wide = numbers("three long names", LONG, TWO_KEYS, first_seed + 4)
     check(len(re.findall("^─", wide, re.M)) > len(METRICS), "their tables continue below", wide)
 exports()
-source_down()
+no_receiver()
 end()

@@ -113,18 +113,16 @@ def erasure_codes() -> None:
 
 
 def no_deliveries() -> None:
-    study(CRASH + "[variant relay]; [variant source] failure.f.nodes = 0")
-    equal(lines()[1], "source source down - - - not comparable", "a dead source has the words of the delivery ratio")
+    study(CRASH + "[variant relay]; [variant all] failure.f.nodes = 1..4")
+    equal(lines()[1], "all no receiver - - - not comparable", "a row without receivers has the words of the ratio")
     equal(exported()["rows"][1]["shares"], [None] * 4, "and no shares")
 
-    study(CRASH + "[variant relay]; [variant source] failure.g.kind = crash; failure.g.nodes = 0; "
+    study(CRASH + "[variant relay]; [variant source] failure.f.nodes = 0")
+    equal(exported()["rows"][1]["shares"][-1], 0, "a dead source delivers nothing in time")
+
+    study(CRASH + "[variant relay]; [variant all] failure.g.kind = crash; failure.g.nodes = 1..3; "
           "failure.g.at = 6.5 s; failure.f.nodes = 4")
     equal(verdicts(), ["not_comparable"], "a ratio that leaves out publications does not win")
-
-    study(CRASH + "[failure f] nodes = 0; recover-after = 2 s; [variant a]; [variant b] network.latency = 20 ms")
-    latencies = [row[1:3] for row in tables()[0].rows if "latency" in row[0]]
-    equal([[cell.rstrip("\\*") for cell in row] for row in latencies], [["40.0", "80.0"]],
-          "if the source is down in all rows, the latency of four hops stays beside the empty table")
 
     study(CRASH + "[failure f] nodes = 1; [variant a]; [variant b] network.latency = 20 ms")
     equal(lines(), [f"a 0.0 {BASELINE}", "b 0.0 neither"], "without any delivery, one column remains")

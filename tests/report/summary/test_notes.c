@@ -1,37 +1,32 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "report/summary/summary.h"
 
-#include "../results.h"
 #include "report/invented.h"
 #include "report/summary/messaging.h"
 
-/* Replication 3 of the tree is odd: its source was down for two publications, and few nodes were reached. */
-static void fill(RunResult *result, const RunKey *key)
+static bool says_that_sources_were_left_out(const char *release, int skipped)
 {
-    bool odd = strcmp(key->variant, "tree") == 0 && key->replication == 3;
-    synthetic_metric(result, "delivery_ratio", odd ? 0.3 : 0.9 + 0.001 * key->replication, 1, 2);
-    synthetic_metric(result, "publications", odd ? 8 : 10, NAN, NAN);
-    synthetic_metric(result, "publications_skipped", odd ? 2 : 0, NAN, NAN);
-    synthetic_metric(result, "overlay_components", 1, NAN, NAN);
-}
-
-static void skipped_publications_have_a_note(Results *results, gconstpointer unused)
-{
-    (void)unused;
-    results->plan->replications = 10;
-    g_autoptr(Samples) samples = results_make(results, fill);
+    g_autofree char *results = g_strdup_printf("delivery_ratio: 1/1; publications: 8; publications_skipped: %d;"
+                                               "DELETE FROM meta WHERE key = 'version';"
+                                               "INSERT INTO meta(key, value) VALUES ('version', '%s')",
+                                               skipped, release);
+    g_autoptr(Samples) samples = invent(results);
     g_autoptr(Summary) summary = summary_new(samples);
-
     const SummaryTable *table = summary->tables->pdata[0];
-    g_assert_cmpstr(summary_cell(table->columns->pdata[0], 0)->mark, ==, "*");
 
-    const char *wanted = "^\\* .*source.* 1 of 10 ";
-    guint found = 0;
+    bool found = false;
     for (guint i = 0; i < table->footnotes->len; i++) {
         g_autofree char *line = notice_line(table->footnotes->pdata[i]);
-        found += g_regex_match_simple(wanted, line, 0, 0);
+        found |= strstr(line, "source") != NULL;
     }
-    g_assert_cmpuint(found, ==, 1);
+    return found;
+}
+
+static void only_earlier_releases_left_out_a_dead_source(void)
+{
+    g_assert_true(says_that_sources_were_left_out("2.0.0", 2));
+    g_assert_false(says_that_sources_were_left_out("2.0.0", 0));
+    g_assert_false(says_that_sources_were_left_out("2.1.0", 2));
 }
 
 /* Only the client `retrying` has further attempts, and it has made none. */
@@ -63,8 +58,8 @@ static void a_note_on_attempts_needs_timeouts_of_that_client(void)
 int main(int argc, char **argv)
 {
     g_test_init(&argc, &argv, NULL);
-    g_test_add("/notes/skipped_publications_have_a_note", Results, NULL, results_set_up,
-               skipped_publications_have_a_note, results_tear_down);
+    g_test_add_func("/notes/only_earlier_releases_left_out_a_dead_source",
+                    only_earlier_releases_left_out_a_dead_source);
     g_test_add_func("/notes/a_note_on_attempts_needs_timeouts_of_that_client",
                     a_note_on_attempts_needs_timeouts_of_that_client);
     return g_test_run();

@@ -10,7 +10,7 @@ import statistics
 from document_reader import terminal_rows
 from lab import end
 from textbook import (ALL, HALF, HEADLINE, INNER, ROOT, call, case, data, expecting, folder, hops, links,
-                      mean_of_live_sources, need, same, says, scenario)
+                      mean_of_half, need, same, says, scenario)
 
 
 def compared():
@@ -61,7 +61,8 @@ def equal_differences(runs, is_proven):
     need(bool(re.search(r"\[expect e\].* --replications", notes)) != is_proven, f"the notes are {notes!r}")
 
 
-case("tools/why-root", says, scenario(fail=ROOT), "why", must="Nothing could be delivered during the failure")
+case("tools/why-root", why_total, scenario(fail=ROOT), 1)
+case("tools/why-all", says, scenario(fail=ALL), "why", must="Nothing could be delivered during the failure")
 case("tools/expect-root", call, expecting(fail=ROOT), "run", allowed=(3,))
 case("tools/expect-all", call, expecting(fail=ALL), "run", allowed=(3,))
 case("tools/expect-ring", call, expecting(shapes="ring", fail=INNER), "run")
@@ -69,7 +70,7 @@ case("tools/expect-one-run", call,
      expecting("of = ring; against = tree; op = gt", shapes="tree ring", fail=INNER, runs=1), "run")
 case("tools/compare-json", compared)
 case("tools/why-inner", why_total, scenario(fail=INNER), 6 / 13)
-case("tools/why-some-runs", lambda: why_total(HALF, 1 - mean_of_live_sources()))
+case("tools/why-some-runs", lambda: why_total(HALF, 1 - mean_of_half()))
 for shape, k in itertools.product(("tree", "ring"), (1, 2)):
     case(f"tools/worst-{shape}-{k}", worst, shape, k)
 if shutil.which("gnuplot"):

@@ -16,7 +16,7 @@ case("calm/run-study", calm, STUDY, "run")
 case("calm/compare-study", calm, STUDY, "compare")
 
 case("head/no-source-to-spare", says, scenario(fail="crash; fraction = 100 %; spare = source; at = 9.5 s",
-                                               load="source = random-up"), must="source down", never="stays? up")
+                                               load="source = random-up"), must=r" 0\.0 ", never="stays? up")
 case("head/swept-transport", says, scenario(nodes=3, more="[sweep]; protocol.over = datagram, zeromq"),
      never="datagrams")
 end()

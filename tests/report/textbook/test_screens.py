@@ -28,14 +28,14 @@ def earlier_release(fail, must, never):
 
 DOWN, NOBODY = r"sources? (is |was |were )?down", r"no (receiver|member)"
 ROOT_AND_INNER = scenario(fail="crash; at = 9.5 s", more="[sweep]; failure.f0.nodes = 0, 1")
-case("words/named-root", says, scenario(fail=ROOT), must=DOWN, never="spare")
+case("words/named-root", says, scenario(fail=ROOT), must=r" 0\.0 ", never="spare")
 case("words/random-root", says, HALF, must="spare|source")
 case("words/row-without-value-keeps-headline", says, ROOT_AND_INNER, must=r"53\.8", never="3 of 3")
 case("words/all", says, scenario(fail=ALL), must=NOBODY)
 case("words/all-at-0", says, scenario(fail="crash; fraction = 100 %"), must=NOBODY)
 case("words/1-node", says, scenario(nodes=1), must=NOBODY)
 case("words/0-publications", says, scenario(count=0), must=r"\b(no|0) publication")
-case("words/compare-root", says, scenario("tree ring", fail=ROOT), "compare", must=DOWN)
+case("words/compare-root", says, scenario("tree ring", fail=ROOT), "compare", must=r" 0\.0 ")
 case("words/why-root", says, scenario(fail=ROOT), "why", must=DOWN, allowed=(0, 2))
 case("words/why-all", says, scenario(fail=ALL), "why", must=NOBODY, allowed=(0, 2))
 case("words/exact", says, scenario(fail=INNER), must="exact")
@@ -57,7 +57,7 @@ case("words/earlier-root", earlier_release, ROOT, must="0.9.0.*--update", never=
 case("words/earlier-inner", earlier_release, INNER, must=r"53\.8 [a-z]", never="exact|source was down")
 case("words/nothing-fails", says, scenario(fail="crash; at = 9.5 s", more="[sweep]; failure.f0.count = 0, 1"),
      never=r"\d#")
-case("words/compare-root-at-0", says, scenario("tree ring", fail="crash; nodes = 0"), "compare", must=DOWN)
+case("words/compare-root-at-0", says, scenario("tree ring", fail="crash; nodes = 0"), "compare", must=r" 0\.0 ")
 case("words/note-of-all-variants", says,
      scenario("chain ring", top="drain = 1 s", net="latency = 3 s", count=30),
      must="in all variants: with chain, the run ended too early")

@@ -2,7 +2,7 @@
 """Delivery ratios equal those of a breadth-first search.  Without a source or a receiver, there is none."""
 from lab import end
 from textbook import (ALL, BACK, HALF, HEADLINE, INNER, NEVER, ROOT, case, data, folder, has, hops, links,
-                      mean_of_live_sources, metric, need, scenario)
+                      mean_of_half, metric, need, scenario)
 
 
 def ratio(rows):
@@ -18,7 +18,8 @@ def searched(shape, nodes=15, count=20, down=(), cut=None, side=(), at=NEVER, un
         if not at <= time < until:
             rows.append((hops(edges), nodes - 1))
         else:
-            rows.append(([], 0) if 0 in down else (hops(left, down), nodes - 1 - len(down)))
+            receivers = len(set(range(1, nodes)) - set(down))
+            rows.append(([] if 0 in down else hops(left, down), receivers))
 
     during = [row for time, row in enumerate(rows) if 0 < at <= time < until]  # a failure at 0 s has no phases
     distances = [d for reached, _ in rows for d in reached]
@@ -83,13 +84,13 @@ case("absent/source-without-settling", searched, "tree", down=[0], at=9.5, plain
 case("absent/source-restarts", searched, "tree", down=[0], at=4.5, until=14.5)
 case("absent/only-receiver", searched, "tree", 2, down=[1], at=9.5)
 case("absent/all-receivers", has, scenario(fail=ALL), {HEADLINE: None, "delivery_ratio": 1})
-case("absent/all-nodes", has, scenario(fail=ALL, plain=True), {HEADLINE: None, "delivery_ratio": 1})
-case("absent/some-runs", lambda: has(HALF, {HEADLINE: mean_of_live_sources()}))
+case("absent/all-nodes", has, scenario(fail=ALL, plain=True), {HEADLINE: 0, "delivery_ratio": 10 / 20})
+case("absent/some-runs", lambda: has(HALF, {HEADLINE: mean_of_half()}))
 case("absent/fields-stay", fields_stay)
 case("absent/curve-falls", curve_falls)
-# Nodes 0 and 1 take turns, and node 1 still reaches everybody.
+# Node 1 takes over the turns of node 0, and still reaches everybody.
 case("absent/one-of-two-sources", has, scenario("complete", fail=ROOT, load="source = 0, 1"),
-     {HEADLINE: 1, "publications_skipped": 5})
+     {HEADLINE: 1, "publications_skipped": 0})
 
 # A section that hits nothing defines no phase, so the ratio is that of the crash alone.
 for idle in ("crash; fraction = 0 %", "partition; fraction = 0 %", "loss; loss = 0 %",

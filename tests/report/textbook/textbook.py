@@ -130,11 +130,11 @@ ALL, BACK = "crash; fraction = 100 %; at = 9.5 s", "; recover-after = 5 s"
 HALF = scenario(fail="crash; fraction = 50 %; at = 9.5 s; spare = none", runs=10)  # it may hit the source
 
 
-def mean_of_live_sources():
+def mean_of_half():
     data(HALF, "run")
     with open(folder(HALF) / "results/case/runs.csv") as file:
-        rows = [row for row in csv.DictReader(file) if float(row["publications"]) == 20]
-    need(0 < len(rows) < 10, "the case needs runs with and without a source")
+        rows = list(csv.DictReader(file))
+    need(0 < sum(float(row["publications"]) == 20 for row in rows) < 10, "the case needs runs with and without a source")
     return sum((float(row["deliveries"]) - 140) / 60 for row in rows) / len(rows)  # 8 crash, and 6 receivers remain
 
 

@@ -167,10 +167,10 @@ def late_failure():
     check(notes and len(notes) == len(set(notes)), "a section has each unmarked note once", notes)
 
 
-def source_down():
-    run(write("s.ini", (MULTICAST + "[failure f];kind = crash;nodes = 0;at = 2 s;").replace(";", "\n")), "-j", 1)
+def no_receiver():
+    run(write("s.ini", (MULTICAST + "[failure f];kind = crash;fraction = 100 %;at = 2 s;").replace(";", "\n")), "-j", 1)
     first = markdown_tables(report("md"))[0]
-    check("source down" in first.rows[0], "the table says why there is no delivery ratio", first)
+    check("no receiver" in first.rows[0], "the table says why there is no delivery ratio", first)
 
 
 def senders():
@@ -234,7 +234,7 @@ def users_text():
 sweep()
 churn()
 late_failure()
-source_down()
+no_receiver()
 senders()
 axis_of_misses()
 long_exchange()

@@ -16,7 +16,7 @@ def crash(node, at, downtime="off"):
 def publishers(keys):
     """Returns a character for each publication: its node, or a dot if it is skipped."""
     rows = run(scenario(keys + RECORD), "-j", 1)
-    made = dict(rows("SELECT publication, source FROM publication WHERE expected > 0"))
+    made = dict(rows("SELECT publication, source FROM publication WHERE payload_messages > 0"))
     return "".join(str(made.get(number, ".")) for number in range(20))
 
 
@@ -49,19 +49,19 @@ def roles():
 
     other = "[workload other] kind = publish; source = 4; publications = 20; interval = 1 s; "
     equal(run(scenario(STANDBY + dies + other + RECORD), "-j", 1)(
-        "SELECT source, count(*) FROM publication WHERE expected > 0 GROUP BY source"), [(0, 5), (2, 12), (4, 20)],
+        "SELECT source, count(*) FROM publication WHERE payload_messages > 0 GROUP BY source"), [(0, 5), (2, 12), (4, 20)],
         "another workload keeps its source")
 
 
 def measures():
     # Those at 5, 6 and 7 s are skipped.  The one at 8 s ends the wait.
     expect("the skipped publications show in the interruption and the gap", STANDBY + crash(0, 4.5), publications=17,
-           publications_skipped=3, delivery_ratio=1, delivery_gap_max_ms=3010, delivery_gap_open=0,
-           interruption_ms=3000)
+           publications_skipped=3, delivery_ratio=(5 * 4 + 12 * 3) / (8 * 4 + 12 * 3), delivery_gap_max_ms=3010,
+           delivery_gap_open=0, interruption_ms=3000)
     expect("without a standby, the gap lasts until the last publication is due", FIVE + crash(0, 4.5),
            publications_skipped=15, delivery_gap_max_ms=14000, delivery_gap_open=1, interruption_ms=15000)
-    expect("while another source takes turns, skipped publications are no gap",
-           FIVE + "source = 0, 1; " + crash(0, 4.5) + crash(1, 19.5), publications_skipped=7, delivery_gap_max_ms=10)
+    expect("while another source takes the turns, there is no gap",
+           FIVE + "source = 0, 1; " + crash(0, 4.5) + crash(1, 19.5), publications_skipped=0, delivery_gap_max_ms=10)
 
     failures = "SELECT run, time_s, kind, node FROM event WHERE kind <> 'takeover'"
     storm = crash(0, 4.5) + "[scenario] replications = 5; [overlay] nodes = 20; " \
@@ -96,10 +96,7 @@ def verdicts():
     alike = banyan("compare", scenario(rivals), "-j", 1).stdout
     check("Delivery" in alike and "not ranked" not in alike and "not comparable" not in alike,
           "rivals that skip the same publications are ranked", alike)
-    check("the source is down when publications are due" in alike, "and the answer says what is left out", alike)
-    says(0, "source was down for 3 of 20 publications", "and so does the summary", "run", scenario(rivals), "-j", 1)
-    says(0, "not ranked (observations left out)", "a longer wait for the standby leaves out more", "compare",
-         scenario(rivals + "; workload.w.takeover-after = 5 s"), "-j", 1)
+    check("*" not in alike, "and no value has a mark", alike)
 
 
 def messages():
