@@ -8,6 +8,7 @@
 #include <signal.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/file.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -34,7 +35,7 @@ SimError file_error_code(int cause)
 
 char *file_derived_path(const char *directory, const char *prefix, const char *stem, const char *suffix)
 {
-    size_t added = strlen(prefix) + strlen(suffix) + strlen(".XXXXXX"); /* GLib's unfinished file has this ending */
+    size_t added = strlen(prefix) + strlen(suffix);
     size_t room = NAME_MAX - MIN(added, NAME_MAX);
 
     g_autofree char *name = g_strdup_printf("%s%.*s%s", prefix, EXCERPT(stem, room), suffix);
@@ -154,12 +155,91 @@ static bool succeeds(const char *path, int cause, GError **error)
     return !cause || fail(path, file_error_code(cause), g_strerror(cause), error);
 }
 
-bool file_write(const char *path, const char *bytes, gssize length, GError **error)
+static bool has_name(int file, const char *path)
+{
+    struct stat open_file;
+    struct stat named;
+    return fstat(file, &open_file) == 0 && lstat(path, &named) == 0 && open_file.st_dev == named.st_dev &&
+           open_file.st_ino == named.st_ino;
+}
+
+/* Waits until another writer has finished its file, or removes what a killed one has left.  False sets errno. */
+static bool clear_unfinished(const char *unfinished)
+{
+    int other = open_regular(unfinished);
+    if (other < 0 && errno == ENOENT)
+        return true;
+    if (other >= 0)
+        (void)flock(other, LOCK_EX);
+
+    bool is_left = other < 0 || has_name(other, unfinished);
+    int cause = is_left && unlink(unfinished) != 0 && errno != ENOENT ? errno : 0;
+    if (other >= 0)
+        close(other);
+    errno = cause;
+    return !cause;
+}
+
+/* Creates the file, and locks it until it is closed.  Returns its descriptor, or -1 with errno. */
+static int create_unfinished(const char *unfinished, mode_t mode)
+{
+    for (;;) {
+        int file = open(unfinished, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, mode);
+        if (file < 0 && (errno != EEXIST || !clear_unfinished(unfinished)))
+            return -1;
+        if (file < 0)
+            continue;
+
+        /* Before the lock, another writer can take the file for a leftover. */
+        (void)flock(file, LOCK_EX);
+        if (has_name(file, unfinished))
+            return file;
+        close(file);
+    }
+}
+
+void file_sync_directory(const char *directory)
+{
+    int file = open(directory, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+    if (file < 0)
+        return;
+    (void)fsync(file);
+    close(file);
+}
+
+/* Writes .NAME.part, and renames it.  Unlike a unique name, that one leaves no growing litter after killed commands.
+ * Returns 0 or an errno. */
+static int replace_regular(const char *path, Content content)
 {
     struct stat old;
     bool replaces = find_earlier(path, &old);
-    int mode = replaces ? (int)(old.st_mode & ACCESSPERMS) : DEFFILEMODE;
+    g_autofree char *unfinished = file_unfinished_path(path);
+    int file = create_unfinished(unfinished, replaces ? S_IRUSR | S_IWUSR : DEFFILEMODE);
+    if (file < 0)
+        return errno;
 
+    if (replaces)
+        apply_permissions(fcntl(file, F_DUPFD_CLOEXEC, 0), &old);
+    int cause = write_all(file, content);
+
+    /* On a file system without locks, the name can belong to another writer by now. */
+    bool is_ours = has_name(file, unfinished);
+    if (!cause && !is_ours)
+        cause = EBUSY;
+    if (!cause && rename(unfinished, path) != 0)
+        cause = errno;
+    if (cause && is_ours)
+        (void)unlink(unfinished);
+    close(file);
+
+    g_autofree char *directory = g_path_get_dirname(path);
+    if (!cause)
+        file_sync_directory(directory);
+    return cause;
+}
+
+bool file_write(const char *path, const char *bytes, gssize length, GError **error)
+{
     /* Ctrl-C takes effect when the file is complete. */
     sigset_t stopping;
     sigset_t before;
@@ -169,22 +249,10 @@ bool file_write(const char *path, const char *bytes, gssize length, GError **err
     sigaddset(&stopping, SIGHUP);
     pthread_sigmask(SIG_BLOCK, &stopping, &before);
 
-    /* The new file has the umask subtracted from its mode. */
-    g_autoptr(GError) why = NULL;
-    GFileSetContentsFlags flags = G_FILE_SET_CONTENTS_CONSISTENT | G_FILE_SET_CONTENTS_DURABLE;
-    if (g_file_set_contents_full(path, bytes, length, flags, mode, &why) && replaces)
-        apply_permissions(open_regular(path), &old);
+    Bytes all = { bytes, length < 0 ? strlen(bytes) : (size_t)length };
+    int cause = replace_regular(path, (Content){ print_bytes, &all });
     pthread_sigmask(SIG_SETMASK, &before, NULL);
-    if (!why)
-        return true;
-
-    /* GLib's message names the unfinished file, and ends with the reason. */
-    const char *colon = g_strrstr(why->message, ": ");
-    bool is_denied = why->code == G_FILE_ERROR_ACCES || why->code == G_FILE_ERROR_PERM ||
-                     why->code == G_FILE_ERROR_ROFS || why->code == G_FILE_ERROR_NOENT ||
-                     why->code == G_FILE_ERROR_ISDIR || why->code == G_FILE_ERROR_NOTDIR ||
-                     why->code == G_FILE_ERROR_NAMETOOLONG || why->code == G_FILE_ERROR_LOOP;
-    return fail(path, is_denied ? SIM_ERROR_FILE : SIM_ERROR_DISK, colon ? colon + 2 : why->message, error);
+    return succeeds(path, cause, error);
 }
 
 /* ---- pipes and devices ---- */
@@ -266,18 +334,5 @@ bool file_print(const char *path, FilePrinter *printer, const void *data, GError
     if (file_is_stream(path))
         return write_stream(path, content, true, error);
 
-    g_autofree char *unfinished = file_unfinished_path(path);
-    (void)unlink(unfinished);
-    int file = open(unfinished, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, DEFFILEMODE);
-    if (file < 0)
-        return succeeds(path, errno, error);
-
-    file_copy_permissions(path, unfinished);
-    int cause = write_all(file, content);
-    close(file);
-    if (!cause && rename(unfinished, path) != 0)
-        cause = errno;
-    if (cause)
-        (void)unlink(unfinished);
-    return succeeds(path, cause, error);
+    return succeeds(path, replace_regular(path, content), error);
 }

@@ -7,7 +7,7 @@
 
 /* Creates or replaces a file in one step; of a symbolic link, the link itself.  `length` is in bytes; -1: up to the NUL.
  * The new file gets the mode and the group of the old one, whose other hard links keep their content.  If it must have
- * another group, that group gets only what everybody had. */
+ * another group, that group gets only what everybody had.  Two writers of one file take turns. */
 bool file_write(const char *path, const char *bytes, gssize length, GError **error);
 
 /* True for a pipe or device, also behind symbolic links; for the name of an inherited descriptor, such as /dev/fd/3;
@@ -24,6 +24,9 @@ bool file_write_stream(const char *path, const char *bytes, gsize length, bool w
  * for errors. */
 typedef void FilePrinter(FILE *file, const void *data);
 bool file_print(const char *path, FilePrinter *printer, const void *data, GError **error);
+
+/* Makes a renaming in this directory survive a power failure. */
+void file_sync_directory(const char *directory);
 
 /* Gives a file the permissions that a replacement of `original` would get. */
 void file_copy_permissions(const char *original, const char *copy);
