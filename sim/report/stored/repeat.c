@@ -149,8 +149,9 @@ Plan *stored_plan(Samples *samples, GError **error)
         plan_parse_replay(faults, text, path, (const char *const *)overrides, database_values(samples->db), &fault);
     if (!plan) {
         error_set(error, SIM_ERROR_RESULT,
-                  "%s: the stored scenario cannot be run here; put its input files "
-                  "back, and name its plug-ins with --plugin:\n%s",
+                  "%s: the stored scenario cannot be run here:\n%s\n"
+                  "if its input files or plug-ins are missing, put them back, and name the plug-ins with --plugin; "
+                  "otherwise name the scenario file",
                   file, fault->message);
         return NULL;
     }
@@ -162,7 +163,7 @@ Plan *stored_plan(Samples *samples, GError **error)
 
     error_set(error, SIM_ERROR_RESULT,
               "%s: the input files or plug-ins are not those of these results:\n%s"
-              "use the same files, or run the scenario again",
+              "use the same files, or name the scenario file",
               file, changed);
     return NULL;
 }

@@ -64,7 +64,7 @@ void settings_load(Samples *samples, char *const *overrides)
     settings_unload(samples);
 
     /* The scenario was valid when it ran.  An error now, such as a missing plug-in, must not keep its results closed. */
-    g_autoptr(Faults) ignored = faults_new("");
+    g_autoptr(Faults) ignored = faults_of_stored("");
     Ini *file = ini_parse(samples->text, strlen(samples->text), ignored);
     if (file && !faults_count(ignored))
         ratios_declare(file);
