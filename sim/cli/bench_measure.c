@@ -11,6 +11,7 @@
 
 #include "core/file_write.h"
 #include "core/temporary.h"
+#include "experiment/outputs.h"
 #include "scenario/plan.h"
 #include "world/real/control.h"
 #include "world/world.h"
@@ -61,25 +62,29 @@ uint64_t bench_estimate(const BenchTask *task)
     return most;
 }
 
-/* Writes the overlay of the run with this seed to a binary file of int32 numbers.  The file starts with the numbers of
- * nodes and links.  Then each link follows: its two nodes and its latency in microseconds. */
+/* Prints a graph as int32 numbers.  The file starts with the numbers of nodes and links.  Then each link follows: its
+ * two nodes and its latency in microseconds. */
+static void edges_print(FILE *file, const void *data)
+{
+    const Graph *graph = data;
+    fwrite((int32_t[]){ (int32_t)graph->nodes, (int32_t)graph_links(graph) }, sizeof(int32_t), 2, file);
+    for (NodeId v = 0; v < graph->nodes; v++)
+        for (uint32_t i = graph->first[v]; i < graph->first[v + 1]; i++) {
+            int32_t latency = (int32_t)(graph_latency(graph, i) / SIM_US), to = (int32_t)graph->links[i].to;
+            if (to >= (int32_t)v) fwrite((int32_t[]){ (int32_t)v, to, latency }, sizeof(int32_t), 3, file);
+        }
+}
+
+static bool edges_write(const char *path, const void *graph, GError **error)
+{
+    return file_print(path, edges_print, graph, error);
+}
+
+/* Writes the overlay of the run with this seed. */
 static bool edges_save(const Scenario *scenario, uint64_t seed, const char *path, GError **error)
 {
     g_autoptr(Topology) overlay = world_overlay(scenario, seed, error);
-    if (!overlay) return false;
-    const Graph *graph = overlay->graph;
-    FILE *file = fopen(path, "wb");
-    if (file) {
-        fwrite((int32_t[]){ (int32_t)graph->nodes, (int32_t)graph_links(graph) }, sizeof(int32_t), 2, file);
-        for (NodeId v = 0; v < graph->nodes; v++)
-            for (uint32_t i = graph->first[v]; i < graph->first[v + 1]; i++) {
-                int32_t latency = (int32_t)(graph_latency(graph, i) / SIM_US), to = (int32_t)graph->links[i].to;
-                if (to >= (int32_t)v) fwrite((int32_t[]){ (int32_t)v, to, latency }, sizeof(int32_t), 3, file);
-            }
-        bool good = !ferror(file);
-        if (fclose(file) == 0 && good) return true;
-    }
-    return error_set(error, SIM_ERROR_MACHINE, "cannot write '%s': %s", path, g_strerror(errno));
+    return overlay && output_write_with(path, edges_write, overlay->graph, error);
 }
 
 static uint64_t links_of(const RunResult *result)
