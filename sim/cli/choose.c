@@ -9,13 +9,14 @@
 #define LONG_SEARCH_S 30.0 /* a longer search is announced with its estimate */
 
 static char *metric, *directory;
-static gboolean fresh;
+static gboolean fresh, update;
 
 static const GOptionEntry options[] = {
     { "minimize", 0, 0, G_OPTION_ARG_STRING, &metric, "cost to minimize (default: " CHOICE_COST ")", "METRIC" },
     { "output", 'o', 0, G_OPTION_ARG_FILENAME, &directory,
       "directory for the results (default: results/<scenario>-choose)", "DIR" },
-    { "fresh", 0, 0, G_OPTION_ARG_NONE, &fresh, "delete earlier results in this directory first", NULL },
+    { "fresh", 0, 0, G_OPTION_ARG_NONE, &fresh, "first delete the results of this scenario file", NULL },
+    UPDATE_OPTION(update),
     SEARCH_STRICT_OPTION,
     QUESTION_OPTIONS,
     { 0 }
@@ -59,6 +60,8 @@ static bool answer(Choice *choice, Question *question, const Experiment *experim
         return false;
     if (choice->limit.proved && !budget_forced)
         return true;
+    if (experiment->fresh && !chosen_begin_afresh(experiment, question, error))
+        return false;
 
     if (choice->limit.proved)
         g_printerr("note: %s\n", choice->limit.beyond);
@@ -84,7 +87,7 @@ static bool conclude_strictly(const Choice *choice, GError **error)
 static bool conclude(const Choice *choice, const Experiment *experiment, GError **error)
 {
     g_autoptr(GPtrArray) notes = choice_notes(choice);
-    if (!chosen_store(choice, experiment, notes, error))
+    if (!chosen_store(choice, experiment, error))
         return false;
 
     if (question_wants_json())
@@ -141,6 +144,7 @@ static bool run(char **arguments, GError **error)
     experiment.plan = question->written;
     experiment.directory = place;
     experiment.fresh = fresh;
+    experiment.update = update;
 
     g_auto(Choice) choice = { 0 };
     if (!answer(&choice, question, &experiment, error))

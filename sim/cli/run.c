@@ -22,7 +22,7 @@ static const GOptionEntry options[] = {
       "directory for the results (default: results/<scenario>)", "DIR" },
     PRINT_OPTIONS(order),
     { "fresh", 0, 0, G_OPTION_ARG_NONE, &fresh,
-      "delete the stored results, and their traces and unedited figures and reports", NULL },
+      "delete the stored results of this file, and their traces and unedited figures and reports", NULL },
     { "only", 0, 0, G_OPTION_ARG_STRING, &only, "repeat one run; points and replications are numbered from 0",
       "VARIANT:POINT:REPLICATION" },
     STRICT_OPTION,

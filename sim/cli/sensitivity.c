@@ -37,7 +37,7 @@ static const GOptionEntry options[] = {
     { "point", 0, 0, G_OPTION_ARG_STRING, &point, "sweep point, from 0 (default: one where the variants differ)", "N" },
     { "output", 'o', 0, G_OPTION_ARG_FILENAME, &directory,
       "directory for the results (default: results/<scenario>-sensitivity)", "DIR" },
-    { "fresh", 0, 0, G_OPTION_ARG_NONE, &fresh, "delete earlier results in this directory first", NULL },
+    { "fresh", 0, 0, G_OPTION_ARG_NONE, &fresh, "first delete the results of this scenario file", NULL },
     UPDATE_OPTION(update),
     QUESTION_OPTIONS,
     { 0 }

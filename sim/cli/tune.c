@@ -15,7 +15,7 @@ static const GOptionEntry options[] = {
       "cost to minimize: a metric, or a key of [sweep] (default: messages)", "COST" },
     { "output", 'o', 0, G_OPTION_ARG_FILENAME, &directory,
       "directory for the results (default: results/<scenario>-tune)", "DIR" },
-    { "fresh", 0, 0, G_OPTION_ARG_NONE, &fresh, "delete earlier results in this directory first", NULL },
+    { "fresh", 0, 0, G_OPTION_ARG_NONE, &fresh, "first delete the results of this scenario file", NULL },
     UPDATE_OPTION(update),
     SEARCH_STRICT_OPTION,
     QUESTION_OPTIONS,

@@ -2,6 +2,7 @@
 /* The table `meta`.  docs/details/database.md has the keys for users; these are internal:
  * - text_inputs: checksums of the files that plug-ins name in text keys or in their code; `absent` for a missing one.
  * - lineage, upgraded: relate the results to their copies in earlier/ (update/archive.h, update/update.h).
+ * - owner: the scenario file that has made the results, if "path" is another one (update/update.h).
  * - files: the paths of the scenario files, one in each line, if there are several.
  * - origins: the file of each of their variants (scenario/place.h).
  * - phrases: the words that describe each variant, as JSON.

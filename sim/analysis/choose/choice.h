@@ -79,12 +79,15 @@ bool standing_summarize(const Choice *choice, Standing *standing, GError **error
 
 /* ---- chosen.c ---- */
 
-/* Returns false and sets *error if the directory has results that are not from `choose`, unless they may be deleted. */
+/* Fails if the directory has results that may move only with --update. */
 bool chosen_may_replace(const Experiment *experiment, const Question *question, GError **error);
 
-/* Writes chosen.ini and its results, which are the runs that confirmed it.  Without a winner, removes earlier ones.
- * An edited file is kept (experiment/outputs.h).  So are added runs, with a text in `notes` (char *). */
-bool chosen_store(const Choice *choice, const Experiment *experiment, GPtrArray *notes, GError **error);
+/* For --fresh: deletes the earlier answer to this question.  Other results move to earlier/. */
+bool chosen_begin_afresh(const Experiment *experiment, const Question *question, GError **error);
+
+/* Writes chosen.ini and its results, which are the runs that confirmed it.  An earlier answer that differs moves to
+ * earlier/, also if there is no winner.  An edited file is kept (experiment/outputs.h). */
+bool chosen_store(const Choice *choice, const Experiment *experiment, GError **error);
 
 /* ---- text.c ---- */
 

@@ -8,7 +8,7 @@
 
 bool paths_are_in(const char *key)
 {
-    return g_strv_contains((const char *const[]){ "path", "plugins", "files", NULL }, key);
+    return g_strv_contains((const char *const[]){ "path", "owner", "plugins", "files", NULL }, key);
 }
 
 /* Returns the directory of the results, without symbolic links.  Free it. */

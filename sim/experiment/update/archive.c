@@ -2,13 +2,12 @@
 #include "experiment/update/archive.h"
 
 #include <errno.h>
-#include <fcntl.h>
 #include <glib/gstdio.h>
 #include <string.h>
-#include <unistd.h>
 
 #include "core/compare.h"
 #include "core/error.h"
+#include "core/file_write.h"
 #include "experiment/database/additions.h"
 #include "experiment/database/schema.h"
 #include "experiment/database/upgrade.h"
@@ -133,13 +132,14 @@ static bool are_equal_files(const char *path, const char *other_path, gsize offs
 
 /* ---- a copy that earlier/ has already ---- */
 
-/* Blocks get new ids and layout numbers whenever they are copied. */
+/* Blocks get new ids and layout numbers whenever they are copied, and a repeated run takes another time. */
 static bool twin_has_rows(sqlite3 *db, const char *name)
 {
     bool is_packed = schema_packed_table(name) != NULL;
     g_autofree char *table = g_strconcat(name, is_packed ? "_block" : "", NULL);
-    g_autoptr(sqlite3_stmt) columns = sql_prepare(
-        db, "SELECT group_concat(name) FROM pragma_table_info(?, 'main') WHERE NOT (? AND name IN ('id', 'layout'))");
+    g_autoptr(sqlite3_stmt) columns =
+        sql_prepare(db, "SELECT group_concat(name) FROM pragma_table_info(?, 'main') "
+                        "WHERE NOT (? AND name IN ('id', 'layout')) AND name != 'wall_s'");
     sqlite3_bind_text(columns, 1, table, -1, SQLITE_STATIC);
     sqlite3_bind_int(columns, 2, is_packed);
     if (!sql_next(columns))
@@ -148,6 +148,16 @@ static bool twin_has_rows(sqlite3 *db, const char *name)
     const char *list = (const char *)sqlite3_column_text(columns, 0);
     g_autofree char *sql = g_strdup_printf("SELECT NOT EXISTS (SELECT %s FROM main.%s EXCEPT SELECT %s FROM twin.%s)",
                                            list, table, list, table);
+    int64_t has_all = 0;
+    return database_number(db, "", sql, &has_all, NULL) && has_all;
+}
+
+/* The blocks of the metrics include the timings, so those of a repeated run must be unpacked. */
+static bool twin_has_metrics(sqlite3 *db)
+{
+    static const char sql[] =
+        "SELECT NOT EXISTS (SELECT * FROM main.metric WHERE name NOT IN ('wall_s', 'events_per_s') "
+        "EXCEPT SELECT * FROM twin.metric)";
     int64_t has_all = 0;
     return database_number(db, "", sql, &has_all, NULL) && has_all;
 }
@@ -163,26 +173,33 @@ static bool has_all_rows(const Archive *archive, const char *directory)
 
     bool has_all = db && upgrade_is_done(db) && !additions_exist(db) && database_exec(db, file, attach, NULL);
     for (const char *const *table = schema_tables; has_all && *table; table++)
-        has_all = twin_has_rows(db, *table);
+        has_all = twin_has_rows(db, *table) || (g_str_equal(*table, "metric") && twin_has_metrics(db));
 
     sqlite3_free(attach);
     sql_forget();
     return has_all;
 }
 
-/* True if no figure, report or trace of the results would meet another file of its name in `directory`. */
-static bool has_room_for_outputs(const Archive *archive, const char *directory)
+/* True if `directory` has these outputs of `results` already.  With `may_lack`, it suffices that it has no other file
+ * of the same name.  Exports do not count. */
+static bool has_outputs(const char *directory, const char *results, const GArray *outputs, bool may_lack)
 {
-    g_autofree char *results = g_path_get_dirname(archive->parent);
-    g_autoptr(GArray) outputs = outputs_find(results);
     for (guint i = 0; i < outputs->len; i++) {
         const StoredOutput *output = &g_array_index(outputs, StoredOutput, i);
         g_autofree char *from = g_build_filename(results, output->name, NULL);
         g_autofree char *to = g_build_filename(directory, output->name, NULL);
-        if (output->kind != OUTPUT_EXPORT && g_file_test(to, G_FILE_TEST_EXISTS) && !are_equal_files(from, to, 0))
+        bool counts = output->kind != OUTPUT_EXPORT && (!may_lack || g_file_test(to, G_FILE_TEST_EXISTS));
+        if (counts && !are_equal_files(from, to, 0))
             return false;
     }
     return true;
+}
+
+static bool has_room_for_outputs(const Archive *archive, const char *directory)
+{
+    g_autofree char *results = g_path_get_dirname(archive->parent);
+    g_autoptr(GArray) outputs = outputs_find(results);
+    return has_outputs(directory, results, outputs, true);
 }
 
 /* Returns the number of a directory that makes the new copy needless; 0 if there is none.  The last one may be from an
@@ -208,16 +225,6 @@ static uint64_t find_twin(const Archive *archive)
 
 /* ---- finishing a copy ---- */
 
-/* Makes a renaming survive a power failure. */
-static void synchronize(const char *directory)
-{
-    int file = open(directory, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-    if (file < 0)
-        return;
-    (void)fsync(file);
-    close(file);
-}
-
 bool archive_finish(Archive *archive, GError **error)
 {
     uint64_t twin = find_twin(archive);
@@ -226,7 +233,7 @@ bool archive_finish(Archive *archive, GError **error)
 
     if (!twin && g_rename(archive->unfinished, archive->directory) != 0)
         return error_set(error, SIM_ERROR_MACHINE, "%s: cannot write: %s", archive->directory, g_strerror(errno));
-    synchronize(archive->parent);
+    file_sync_directory(archive->parent);
     if (!twin || !output_results_are_intact(archive->directory))
         output_record_results(archive->directory, archive->tags);
     return true;
@@ -261,9 +268,19 @@ void archive_note_all(const char *directory, const GPtrArray *additions)
         archive_note(directory, lost);
 }
 
-bool archive_without_results(Archive *archive, const char *results, GError **error)
+bool archive_without_results(Archive *archive, const char *results, const GArray *outputs, GError **error)
 {
     *archive = (Archive){ .parent = g_build_filename(results, "earlier", NULL) };
+
+    g_autoptr(GArray) numbers = numbers_in(archive->parent);
+    for (guint i = 0; i < numbers->len; i++) {
+        g_autofree char *directory = numbered(archive->parent, g_array_index(numbers, uint64_t, i));
+        if (!g_file_test(directory, G_FILE_TEST_IS_SYMLINK) && has_outputs(directory, results, outputs, false)) {
+            archive->directory = g_steal_pointer(&directory);
+            return make_directory(archive->parent, error);
+        }
+    }
+
     archive->directory = numbered(archive->parent, last_number(archive->parent) + 1);
     return make_directory(archive->parent, error) && make_directory(archive->directory, error);
 }

@@ -32,8 +32,9 @@ void archive_note(const char *directory, const GPtrArray *lost);
 /* The same for all `additions` (database/additions.h), unless there are none. */
 void archive_note_all(const char *directory, const GPtrArray *additions);
 
-/* Creates the next numbered directory without a copy, for outputs that are out of date. */
-bool archive_without_results(Archive *archive, const char *results, GError **error);
+/* Creates the next numbered directory without a copy, for outputs (StoredOutput) that are out of date.  If a
+ * directory has them already, uses that one. */
+bool archive_without_results(Archive *archive, const char *results, const GArray *outputs, GError **error);
 
 /* Also removes an unfinished copy. */
 void archive_clear(Archive *archive);
