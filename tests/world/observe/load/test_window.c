@@ -22,6 +22,7 @@ typedef struct {
     int background_end, end, needed, wanted; /* seconds after the last publication */
     const char *remark;
     bool stores_nothing;
+    bool is_at_rest; /* no node has a timer */
 } Row;
 
 static const StepCounts letters[128] = {
@@ -58,6 +59,8 @@ static void check(const Row *rows, size_t count)
     for (const Row *row = rows; row < rows + count; row++) {
         g_autoptr(World) world = world_of(row->keys, row->tail);
         world->publishing->held = !row->stores_nothing;
+        if (!row->is_at_rest)
+            node_after(world_node(world, 0), SIM_S, 0);
         cost_window_close(world);
 
         const CostWindow *window = &world->observers.recorder->window;
@@ -97,6 +100,7 @@ static void a_run_can_end_within_the_window(void)
     static const Row rows[] = {
         { DRAIN(6), "...c", 1, 6, 4, .wanted = 0 },
         { DRAIN(6), "....c", 1, 6, 5, .wanted = 8 },
+        { DRAIN(6), "....c", 1, 6, 5, .wanted = 0, .is_at_rest = true },
         { DRAIN(2), "c", 1, 2, 1, .wanted = 0 },
         { DRAIN(2), ".c", 1, 2, 2, .wanted = 8 },
         { DRAIN(8), ".......c", 1, 8, 8, .wanted = 0 },
