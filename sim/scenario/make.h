@@ -42,7 +42,7 @@ bool parts_first(Parts *parts, const void *one, const void *other);
 typedef struct {
     bool may_settle;            /* DefaultBasis.may_settle */
     SimTime last_failure;       /* DefaultBasis.last_failure */
-    bool wants_connections;     /* packets_want_connections() of all scenarios of the plan */
+    bool wants_connections;     /* transport_wants_connections() of defaults/transport.h */
     StoredRow stored;           /* its values replace the defaults and the rules */
     const Scenario *unedited;   /* the scenario of which this is an edit; else NULL */
 } DefaultsContext;

@@ -31,6 +31,15 @@ char *plan_place(const Plan *plan, uint32_t variant, int line)
     return g_strdup_printf("%s:%d", line_map_path(map, origin.variant), origin.line);
 }
 
+char *plan_row_text(const Plan *plan, uint32_t index)
+{
+    const char *variant = plan->variants[index / plan->point_count];
+    const char *point = plan->points[index % plan->point_count].label;
+    if (plan->point_count == 1)
+        return g_strdup_printf("'%s'", variant);
+    return plan->variant_count == 1 ? g_strdup_printf("'%s'", point) : g_strdup_printf("'%s, %s'", variant, point);
+}
+
 char *plan_goal_title(const Plan *plan, const Expect *goal)
 {
     g_autofree char *title = g_strconcat("expect ", goal->name, NULL);

@@ -12,6 +12,9 @@ char *plan_files_text(const Plan *plan);
 /* Returns "FILE:LINE" for a line of plan->text.  If several files have the line, prefers that of `variant`.  Free it. */
 char *plan_place(const Plan *plan, uint32_t variant, int line);
 
+/* Names an element of Plan.scenarios by its variant and its sweep point.  Free the text. */
+char *plan_row_text(const Plan *plan, uint32_t index);
+
 /* Returns "expect NAME", with the name that the goal has in the user's file.  Free it. */
 char *plan_goal_title(const Plan *plan, const Expect *goal);
 

@@ -74,7 +74,7 @@ typedef struct {
     GHashTable *known_drains;   /* what drain = auto has chosen in earlier runs (defaults/stored.h); may be NULL */
     Faults *faults;             /* has no errors, but the warnings as data (core/warning.h, core/fault.h) */
     char **warnings;            /* their texts, by line; the last element is NULL */
-    bool wants_connections;     /* its packets decide over = auto for all scenarios, and for their edits */
+    bool wants_connections;     /* transport_is_shared() of defaults/transport.h */
 } Plan;
 
 /* Reads and checks the file.  `overrides` contains the texts of --set, such as "section.key=value", and

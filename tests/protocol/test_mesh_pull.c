@@ -98,7 +98,7 @@ static void lost_pieces_are_requested_again(void)
 static void requests_to_crashed_nodes_are_repeated(void)
 {
     g_autoptr(RunResult) result = result_of("", "latency = uniform(10 ms, 50 ms)",
-                                            "kind = random-regular\ndegree = 6\nnodes = 500", "",
+                                            "kind = random-regular\ndegree = 6\nnodes = 500", "timeout = 2 s",
         "[workload w]\nkind = publish\npublications = 20\ninterval = 100 ms\n"
         "[failure f]\nkind = crash\nat = uniform(0 s, 2 s)\nfraction = 30 %\nspare = source\n");
     g_assert_cmpfloat(metric_value(result, "delivery_ratio_stayed"), ==, 1);

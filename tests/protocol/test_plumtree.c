@@ -36,7 +36,7 @@ static void a_stable_tree_has_the_expected_cost(void)
 
 static void the_first_publication_is_flooded(void)
 {
-    g_autofree char *text = text_of("", "latency = 10 ms", "kind = ring\nnodes = 11", "",
+    g_autofree char *text = text_of("", "latency = 10 ms", "kind = ring\nnodes = 11", "first-flood = off",
                                     "[workload w]\nkind = publish\npublications = 1\nsize = 1 kB\n");
     g_autoptr(RunResult) result = run_text(text, 0);
     g_assert_cmpfloat(metric_value(result, "payload_messages"), ==, 12);        /* two copies cross on the link
@@ -93,7 +93,7 @@ static void the_tree_is_repaired_after_crashes(void)
 static void timeouts_are_as_configured(void)
 {
     /* Node 3 receives the first publication over node 1, which then crashes. */
-    g_autofree char *text = text_of("", "latency = 10 ms", "kind = ring\nnodes = 4", "timeout1 = 300 ms",
+    g_autofree char *text = text_of("", "latency = 10 ms", "kind = ring\nnodes = 4", "timeout1 = 300 ms\nfirst-flood = off",
         "[workload w]\nkind = publish\npublications = 3\n[failure f]\nkind = crash\nat = 1.5 s\nnodes = 1\n");
     g_autoptr(RunResult) result = run_text(text, 0);
     g_assert_cmpfloat(metric_value(result, "delivery_ratio"), ==, 1);
@@ -155,7 +155,7 @@ static void it_works_on_a_changing_overlay(void)
 /* The first publication of a source is flooded, and leaves the tree of the fastest paths. */
 static void a_tree_per_source_is_as_fast_as_a_flood(void)
 {
-    static const char *const kinds[] = { "flood", "plumtree\ntrees = per-source", "plumtree" };
+    static const char *const kinds[] = { "flood", "plumtree\ntrees = per-source", "plumtree\ntimeout1 = 660 ms" };
     static const char *const meshes[] = { "random-regular\ndegree = 5\nnodes = 100", "complete\nnodes = 70" };
     for (size_t m = 0; m < G_N_ELEMENTS(meshes); m++) {
         RunResult *results[3];
@@ -181,7 +181,8 @@ static void a_tree_per_source_is_as_fast_as_a_flood(void)
 static void repeated_announcements_make_up_for_losses(void)
 {
     static const struct { const char *keys; double least, most; } rows[] = {
-        { "", 0.85, 0.98 }, { "repeat = 1 s", 0.995, 1 }, { "repeat = 1 s\nbatch = 300 ms", 0.995, 1 },
+        { "timeout1 = 200 ms\ntimeout2 = 200 ms\nfirst-flood = off", 0.85, 0.98 },
+        { "repeat = 1 s", 0.995, 1 }, { "repeat = 1 s\nbatch = 300 ms", 0.995, 1 },
     };
     for (size_t i = 0; i < G_N_ELEMENTS(rows); i++) {
         g_autofree char *text = text_of("drain = 30 s", "latency = uniform(10 ms, 100 ms)\nloss = 20 %",

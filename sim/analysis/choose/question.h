@@ -24,6 +24,10 @@ typedef struct {
     const Expect *reach; /* the first goal that is about the delivery ratio */
     bool reach_added;    /* the file has no such goal */
 
+    /* The transport that each setting states, because its default would favour some overlays. */
+    bool states_over;
+    SimTime connection_timeout; /* 0: none */
+
     /* stream.h sets these members. */
     bool *is_stream;          /* for each workload; owned */
     bool may_be_burst;        /* a short workload is read as a stream, but has neither `rate` nor `duration` */

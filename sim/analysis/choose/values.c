@@ -10,6 +10,7 @@
 #include "analysis/choose/contender.h"
 #include "core/defaults.h"
 #include "report/format/measure.h"
+#include "scenario/defaults/transport.h"
 #include "scenario/parents.h"
 #include "scenario/sites.h"
 
@@ -304,6 +305,25 @@ static double split_workloads(Ini *keys, const Contender *contender, double piec
     return largest;
 }
 
+/* Adds the keys whose defaults would differ between the overlays, so that the settings can stand in one file. */
+static void complete_transport(Ini *keys, const Question *question)
+{
+    if (question->states_over && !ini_entry(keys, "protocol", NULL, "over"))
+        key_set(keys, question, "protocol.over", "datagram");
+    if (!question->connection_timeout)
+        return;
+
+    const Entry *over = ini_entry(question->common, "protocol", NULL, "over");
+    const Entry *kind = ini_entry(keys, "overlay", NULL, "kind");
+    const Overlay *overlay = kind ? (const Overlay *)category_find(category_of("overlay"), kind->value, NULL) : NULL;
+    if (!over)
+        over = ini_entry(keys, "protocol", NULL, "over");
+
+    g_autofree char *timeout = format_duration(question->connection_timeout);
+    if ((overlay && overlay->live) || (over && g_str_equal(over->value, "connection")))
+        key_set(keys, question, "network.connection-timeout", timeout);
+}
+
 Ini *values_keys(const Contender *contender, const Picks *picks, double *packets)
 {
     const Question *question = contender->question;
@@ -329,8 +349,9 @@ Ini *values_keys(const Contender *contender, const Picks *picks, double *packets
     /* The search splits publications, so each setting states its transport. */
     if (largest > LARGE_PACKET)
         key_set(keys, question, "protocol.over", "connection");
-    else if (question->base->wants_connections)
+    else if (transport_wants_connections(question->base, question->base->scenarios[0]))
         key_set(keys, question, "protocol.over", "datagram");
+    complete_transport(keys, question);
     *packets = contender->scale->packets * sent;
     return keys;
 }

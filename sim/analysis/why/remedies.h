@@ -58,8 +58,9 @@ bool remedy_longer_run(const Scenario *scenario, const MissColumn *column, Remed
 bool remedy_faster_timers(const Scenario *scenario, const MissColumn *column, RemedyCandidate *timeout,
                           RemedyCandidate *heartbeat);
 
-/* Sets the timeout that must go with `edit`, if that switches to connections which the real system drops sooner. */
-bool remedy_real_timeout(const Scenario *scenario, const Edit *edit, RemedyCandidate *timeout);
+/* Sets the timeout that must go with `edit`, if that switches to connections which the real system drops sooner, or
+ * whose timeout `is_required`. */
+bool remedy_real_timeout(const Scenario *scenario, bool is_required, const Edit *edit, RemedyCandidate *timeout);
 
 /* Raises the stores that count periods, so that they outlast the failure.  Returns how many are shorter. */
 guint remedy_longer_stores(const Scenario *scenario, const MissColumn *column, RemedyCandidate pair[2]);

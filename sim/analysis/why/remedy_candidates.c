@@ -233,16 +233,19 @@ static void add_connections(GArray *candidates, const Scenario *scenario, const 
     candidate_add(candidates, NULL, 0, over_connections, effect);
 }
 
-bool remedy_real_timeout(const Scenario *scenario, const Edit *edit, RemedyCandidate *timeout)
+bool remedy_real_timeout(const Scenario *scenario, bool is_required, const Edit *edit, RemedyCandidate *timeout)
 {
     SimTime real = timers_connection_timeout(scenario);
-    if (real == scenario->network.connection_timeout || !edits_have_same_key(edit, &over_connections) ||
+    bool is_shorter = real != scenario->network.connection_timeout;
+    if ((!is_shorter && !is_required) || !edits_have_same_key(edit, &over_connections) ||
         !g_str_equal(edit->value, over_connections.value))
         return false;
 
     g_autofree char *value = format_duration(real);
-    *timeout = (RemedyCandidate){ .edit = { "network", NULL, "connection-timeout", g_intern_string(value), false },
-                                  .effect = "a silent connection breaks about as soon as in the real system" };
+    *timeout =
+        (RemedyCandidate){ .edit = { "network", NULL, "connection-timeout", g_intern_string(value), false },
+                           .effect = is_shorter ? "a silent connection breaks about as soon as in the real system"
+                                                : "required, because other rows have another default" };
     return true;
 }
 

@@ -205,7 +205,7 @@ static void explain_transport(const Description *setup, GPtrArray *footnotes)
     if (!has_several)
         return;
 
-    g_autoptr(GString) text = g_string_new("Connections resend lost messages, and add 80 B per segment.");
+    g_autoptr(GString) text = g_string_new("Connections resend lost messages.");
     append_datagram_rows(text, setup);
     ResultNotice *footnote = notices_add(footnotes, NOTICE_FOOTNOTE, "%s.", text->str);
     footnote->advice =

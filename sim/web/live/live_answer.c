@@ -2,6 +2,7 @@
 /* The messages that the program sends to the viewers, as JSON. */
 #include <math.h>
 
+#include "core/defaults.h"
 #include "web/live/live_private.h"
 #include "scenario/effect/phrases.h"
 #include "scenario/look.h"
@@ -125,9 +126,13 @@ static void add_about(JsonBuilder *json, const LiveWorld *world, const Plan *pla
 
 char *live_answer_world(const LiveWorld *world, const Plan *plan, const GPtrArray *results)
 {
+    g_autofree char *notes = g_strconcat(world->left_out,
+        world->sets_over ? " The page sets over = datagram, so only the links of overlays such as HyParView resend "
+                           "lost messages." : "",
+        world->sets_timeout ? " The page sets connection-timeout = " DEFAULT_TIMEOUT " on all overlays." : "", NULL);
     JsonBuilder *json = json_builder_new();
     json_add(json, "{ say: %s, title: %s, without: %s, nodes: %d, source: %d", "world", world->title,
-             world->left_out, world->nodes, world->source);
+             g_strchug(notes), world->nodes, world->source);
     live_add_numbers(json, world);
     g_autofree char *phrases = phrases_json(plan);
     g_autoptr(GHashTable) described = phrases_parse(phrases);

@@ -32,6 +32,7 @@ struct LiveWorld {
     uint64_t seed;
     SimTime start;              /* time of the publication in the run */
     bool learns;                /* a protocol may learn from earlier publications, so the run begins with some */
+    bool sets_over, sets_timeout;       /* the page has added `over` or `connection-timeout` to the variants */
     GArray *failures;           /* array of LiveFailure */
     NodeId source;
     NodeId *order;              /* all nodes in random order; "crash 20 %" takes the nodes from the beginning */

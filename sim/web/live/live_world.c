@@ -4,6 +4,7 @@
 #include <math.h>
 #include <string.h>
 
+#include "core/defaults.h"
 #include "core/fault.h"
 #include "core/name_list.h"
 #include "experiment/workers/budget.h"
@@ -59,6 +60,40 @@ static Plan *plan_of(const LiveWorld *world, double share, uint64_t seed, GError
                          world->path, with_remedy ? with_remedy : fault->problem), NULL;
     }
     return fits_the_page(world, plan, error) ? g_steal_pointer(&plan) : NULL;
+}
+
+/* True if the scenario would be refused for lack of this key, as soon as a viewer cuts a link. */
+static bool cut_requires(const LiveWorld *world, const char *key)
+{
+    g_autofree char *uncut = live_text(world, world->seed, 0);
+    g_autofree char *text = g_strconcat(uncut, "[failure cut]\nkind = partition\nfraction = 50 %\n", NULL);
+    g_autoptr(Plan) plan = plan_parse_stored(text, world->path, NULL, NULL);
+    for (unsigned i = 0; plan && i < faults_count(plan->faults); i++)
+        if (g_strcmp0(faults_at(plan->faults, i)->key, key) == 0) return true;
+    return false;
+}
+
+/* If a cut would require the key, sets it in the variants that lack it, and returns true. */
+static bool require_key(LiveWorld *world, const char *section, const char *key, const char *value)
+{
+    if (!cut_requires(world, key)) return false;
+
+    g_autofree char *text = live_text(world, world->seed, 0);
+    g_autoptr(Layers) layers = layers_parse(text, NULL);
+    for (uint32_t v = 0; layers->variants[v]; v++) {
+        g_autoptr(Ini) setting = layers_merge_first(layers, v);
+        const Entry *written = ini_entry(setting, section, NULL, key);
+        if (!written || g_str_equal(written->value, "auto"))
+            live_text_set(world, layers->variants[v], "%s.%s=%s", section, key, value);
+    }
+    return true;
+}
+
+/* The page cannot ask for these keys.  Its publication is small, so `datagram` changes no variant. */
+static void complete_transport(LiveWorld *world)
+{
+    world->sets_over |= require_key(world, "protocol", "over", "datagram");
+    world->sets_timeout |= require_key(world, "network", "connection-timeout", DEFAULT_TIMEOUT);
 }
 
 /* Sets the time of the publication: after live overlays have formed, and after protocols have had time to learn. */
@@ -386,6 +421,7 @@ static bool do_set(const Request *request)
     g_auto(GStrv) overrides = live_choice_overrides(world, section, key, value);
     LiveWorld changed = *world;
     changed.text = live_text_with(world->text, strcmp(key, "kind") == 0 ? text(request, "variant") : NULL, overrides);
+    complete_transport(&changed);
     g_autoptr(Plan) first = plan_of(&changed, NAN, world->seed, request->error);
     if (first) set_start(&changed, first);
     g_autoptr(Plan) plan = first ? plan_of(&changed, NAN, world->seed, request->error) : NULL;
@@ -510,6 +546,7 @@ static bool prepare_publications(LiveWorld *world, const Plan *original, GError 
 {
     bool grouped = live_groups_adopt(world, original);
     fix_overlays(world, original);
+    complete_transport(world);
     g_autoptr(Plan) plan = plan_of(world, NAN, world->seed, error);
     if (!plan) return false;
     g_autoptr(GPtrArray) results = grouped ? run_all(plan, true, NULL) : NULL;      /* the page shows an error later */

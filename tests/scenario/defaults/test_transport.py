@@ -65,8 +65,26 @@ equal(latencies(LARGE, protocol="kind = rotor"), latencies(LARGE, protocol="kind
 SIZES = "[sweep]\nworkload.w.size = 1 kB, 1 MB"
 equal(values(study("publications = 1", SIZES), "connection_share"), [1, 1], "one large row gives connections to all")
 CODED = "[variant whole]\n[variant coded]\nworkload.w.packets = 6\nworkload.w.needed = 4"
-equal(latencies(LARGE, CODED), [ONE_WAY_MS] * 2, "one redundant row gives datagrams to all")
-check("over datagrams" in screen("study.ini"), "and the set-up says so")
+equal(latencies(LARGE, CODED), [SLOW_MS, ONE_WAY_MS], "a redundant row keeps datagrams, and changes no other row")
+check("over connections" in screen("study.ini"), "and the set-up says so")
+UDP = "[variant small]\n[variant large]\nprotocol.kind = rotor\nworkload.w.size = 1 MB"
+equal(values(study("publications = 1", UDP), "connection_share"), [0, 0], "nor does a large row whose system uses UDP")
+LOSSY = "[variant small]\nnetwork.loss = 1 %\n[variant large]\nprotocol.over = connection\nworkload.w.size = 1 MB"
+equal(values(study("publications = 1", LOSSY), "connection_share"), [0, 1], "nor any large row in a study with loss")
+
+# ---- bytes ----
+
+HYPARVIEW_PAIR = "kind = hyparview\nnodes = 2\nshuffle-period = 1 h"
+for over, wanted in (("datagram", 1), ("connection", 1.08)):
+    path = study("size = 1 kB", protocol=f"kind = flood\nover = {over}", overlay=HYPARVIEW_PAIR)
+    near(values(path, "bytes_per_byte")[0], wanted, f"on a dynamic overlay, 1 kB with over = {over} costs {wanted}")
+
+# The dead node gets the first window of the first copy.  The second copy waits behind it.
+DEAD = "[failure f]\nkind = crash\nnodes = 2\nat = 0 s"
+for drain, publications in (("10 s", 1), ("60 s", 1), ("60 s", 2)):
+    path = study(f"size = 1 MB\nstart = 1 s\npublications = {publications}", DEAD, overlay="kind = star\nnodes = 3")
+    equal(values(path, "payload_bytes", "--set", f"scenario.drain={drain}"), [publications * 1000000 + 10 * SEGMENT],
+          f"of {publications} MB for a dead node, one window counts within {drain}")
 
 for protocol in ("kind = flood", "kind = flood\nover = auto"):
     shown = screen(study(LARGE, protocol=protocol))

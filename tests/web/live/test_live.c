@@ -49,6 +49,19 @@ static void a_crash_cuts_a_branch_of_the_tree(void)
     live_world_free(world);
 }
 
+static void the_page_sets_the_transport_that_a_cut_requires(void)
+{
+    LiveWorld *world = live_world_open(NULL, NULL);
+    g_autoptr(GPtrArray) set = ask(world, "{\"do\":\"set\",\"variant\":\"mesh\",\"section\":\"overlay\","
+                                          "\"key\":\"kind\",\"value\":\"hyparview\"}");
+    g_assert_nonnull(strstr(said(set, "world"), "sets over = datagram"));
+
+    g_autoptr(GPtrArray) cut = ask(world, "{\"do\":\"fail\",\"link\":[0,2],\"at\":0}");
+    g_assert_null(said(cut, "problem"));
+    g_assert_cmpuint(reached(said(cut, "spread")), ==, 81);
+    live_world_free(world);
+}
+
 static void a_crash_during_the_replay_keeps_the_past(void)
 {
     LiveWorld *world = live_world_open(NULL, NULL);
@@ -507,6 +520,8 @@ int main(int argc, char **argv)
     g_test_init(&argc, &argv, NULL);
     g_test_add_func("/live/a_crash_cuts_a_branch_of_the_tree", a_crash_cuts_a_branch_of_the_tree);
     g_test_add_func("/live/a_crash_during_the_replay_keeps_the_past", a_crash_during_the_replay_keeps_the_past);
+    g_test_add_func("/live/the_page_sets_the_transport_that_a_cut_requires",
+                    the_page_sets_the_transport_that_a_cut_requires);
     g_test_add_func("/live/a_late_viewer_learns_the_age_of_the_replay", a_late_viewer_learns_the_age_of_the_replay);
     g_test_add_func("/live/a_change_replaces_the_later_ones_of_its_node", a_change_replaces_the_later_ones_of_its_node);
     g_test_add_func("/live/the_reason_is_the_failure_that_did_harm", the_reason_is_the_failure_that_did_harm);

@@ -1,0 +1,257 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "scenario/defaults/transport.h"
+
+#include "core/defaults.h"
+#include "scenario/advice.h"
+#include "scenario/effect/effects.h"
+#include "scenario/layers.h"
+#include "scenario/place.h"
+#include "workload/publish.h"
+
+/* ---- one row ---- */
+
+static bool has_failure_with(const Scenario *scenario, Trait trait)
+{
+    for (guint i = 0; i < scenario->failures->len; i++) {
+        const Part *failure = scenario->failures->pdata[i];
+        if (failure->config && part_has_trait(scenario, failure, trait))
+            return true;
+    }
+    return false;
+}
+
+bool scenario_cuts_links(const Scenario *scenario)
+{
+    return has_failure_with(scenario, TRAIT_CUTS_LINKS);
+}
+
+bool scenario_loses_messages(const Scenario *scenario)
+{
+    const NetworkSettings *network = &scenario->network;
+    bool loses = loss_any(&network->loss);
+    for (uint32_t i = 0; i < network->link_count; i++)
+        loses |= network->links[i].loses && loss_any(&network->links[i].loss);
+    return loses || has_failure_with(scenario, TRAIT_LOSES_MESSAGES) || scenario_cuts_links(scenario);
+}
+
+bool scenario_has_connections(const Scenario *scenario)
+{
+    return scenario->protocol_settings.over == OVER_CONNECTION || overlay_has_connections(&scenario->overlay);
+}
+
+typedef enum { PACKETS_SMALL, PACKETS_LARGE, PACKETS_CODED } Packets;
+
+static Packets packets_of(const Scenario *scenario)
+{
+    Packets packets = PACKETS_SMALL;
+    for (guint i = 0; i < scenario->workloads->len; i++) {
+        const Part *part = scenario->workloads->pdata[i];
+        PublishLoad load;
+        if (!part->config || !publish_load(part->variant, part->config, DEFAULT_STORE_SPAN, &load))
+            continue;
+
+        /* An erasure code replaces retransmission, so it is meant for datagrams. */
+        if (load.is_redundant)
+            return PACKETS_CODED;
+        if (load.publications && load.packet_size > LARGE_PACKET)
+            packets = PACKETS_LARGE;
+    }
+    return packets;
+}
+
+bool transport_keeps_datagrams(const Scenario *scenario, const Variant *protocol)
+{
+    return scenario->settings.run_on == RUN_ON_SOCKETS || packets_of(scenario) == PACKETS_CODED ||
+           (protocol && kind_always_has(protocol, TRAIT_REAL_ONE_USES_UDP));
+}
+
+static bool needs_slow_start(const Scenario *row)
+{
+    return packets_of(row) == PACKETS_LARGE && !transport_keeps_datagrams(row, row->protocol.variant);
+}
+
+/* ---- all rows ---- */
+
+static bool any_row(const Plan *plan, bool (*holds)(const Scenario *row))
+{
+    for (uint32_t i = 0; plan->scenarios[i]; i++)
+        if (holds(plan->scenarios[i]))
+            return true;
+    return false;
+}
+
+bool transport_is_shared(const Plan *plan)
+{
+    return any_row(plan, needs_slow_start) && !any_row(plan, scenario_loses_messages);
+}
+
+bool transport_wants_connections(const Plan *plan, const Scenario *row)
+{
+    return plan->wants_connections || (row && needs_slow_start(row));
+}
+
+bool transport_needs_timeout(const Plan *plan, uint32_t variant, uint32_t point)
+{
+    SimTime own = plan->scenarios[variant * plan->point_count + point]->network.connection_timeout;
+    bool differs = false;
+    for (uint32_t i = 0; plan->scenarios[i]; i++)
+        differs |= plan->scenarios[i]->network.connection_timeout != own;
+
+    g_autoptr(Ini) setting = layers_merge(plan->layers, variant, plan->points[point].values, NULL);
+    return differs && any_row(plan, scenario_cuts_links) && !ini_entry(setting, "network", NULL, "connection-timeout");
+}
+
+/* ---- the errors ---- */
+
+/* The rows that leave a key to its default, in two groups that would get different values. */
+typedef struct {
+    GArray *rows[2]; /* of uint32_t: indices in Plan.scenarios, ascending */
+} Split;
+
+static Split split_new(void)
+{
+    return (Split){ { g_array_new(FALSE, FALSE, sizeof(uint32_t)), g_array_new(FALSE, FALSE, sizeof(uint32_t)) } };
+}
+
+static void split_clear(Split *split)
+{
+    g_array_unref(split->rows[0]);
+    g_array_unref(split->rows[1]);
+}
+
+G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(Split, split_clear)
+
+/* Names the first few rows.  A variant stands for all its sweep points.  Free the text. */
+static char *rows_text(const Plan *plan, const GArray *rows)
+{
+    enum { MOST_NAMED = 3 };
+    const uint32_t *row = (const uint32_t *)(void *)rows->data;
+    uint32_t points = plan->point_count;
+    GString *text = g_string_new("");
+
+    guint i = 0;
+    for (guint named = 0; i < rows->len && named < MOST_NAMED; named++) {
+        bool is_whole = row[i] % points == 0 && i + points <= rows->len && row[i + points - 1] == row[i] + points - 1;
+        g_autofree char *name =
+            is_whole ? g_strdup_printf("'%s'", plan->variants[row[i] / points]) : plan_row_text(plan, row[i]);
+        i += is_whole ? points : 1;
+        g_string_append_printf(text, "%s%s", !named ? "" : i < rows->len ? ", " : " and ", name);
+    }
+    if (i < rows->len)
+        g_string_append_printf(text, " and %u more row%s", rows->len - i, rows->len - i == 1 ? "" : "s");
+    return g_string_free(text, FALSE);
+}
+
+/* Returns the line of a section, or the first line of the file if it is not written. */
+static int line_of(const Plan *plan, const char *kind)
+{
+    const Section *section = ini_section(plan->layers->file, section_kind(kind), NULL);
+    return section ? section->line : 1;
+}
+
+static const char *in_each_file(const Plan *plan)
+{
+    return layers_origin(plan->layers, 0).file ? " of each file" : "";
+}
+
+/* Says where `over` goes, so that it does not reach a variant that keeps datagrams.  Returns NULL for [protocol]. */
+static char *variant_lines(const Plan *plan, const Split *split)
+{
+    const Edit edit = { "protocol", NULL, "over", "connection", false };
+    g_autofree bool *is_asked = g_new0(bool, plan->variant_count);
+    for (size_t g = 0; g < G_N_ELEMENTS(split->rows); g++)
+        for (guint i = 0; i < split->rows[g]->len; i++)
+            is_asked[g_array_index(split->rows[g], uint32_t, i) / plan->point_count] = true;
+
+    bool spares_some = false;
+    g_autoptr(GString) lines = g_string_new("");
+    for (uint32_t v = 0; v < plan->variant_count; v++) {
+        const Scenario *first = plan->scenarios[v * plan->point_count];
+        spares_some |= !is_asked[v] && transport_keeps_datagrams(first, first->protocol.variant);
+        if (!is_asked[v] || advice_layer(plan->layers, &edit) != LAYER_VARIANT)
+            continue;
+
+        g_autofree char *line = advice_line(plan, v, 0, &edit), *place = advice_written_place(plan->layers, v, &edit);
+        g_string_append_printf(lines, "%s'%s' %s", lines->len ? " and " : "", line, place);
+    }
+    return spares_some && lines->len ? g_strdup(lines->str) : NULL;
+}
+
+static void report_over(const Plan *plan, const Split *split, bool has_auto, Faults *faults)
+{
+    g_autofree char *losing = rows_text(plan, split->rows[false]), *resending = rows_text(plan, split->rows[true]);
+    g_autofree char *lines = variant_lines(plan, split);
+    if (!lines)
+        lines = g_strconcat("'over = connection' in [protocol]", in_each_file(plan), NULL);
+
+    faults_add(
+        faults, line_of(plan, "protocol"), "protocol", "over",
+        "missing: by default, lost messages would be resent in %s, but not in %s; %sto resend in all these rows, "
+        "write %s; to resend only on the links of overlays such as hyparview, write 'over = datagram' in "
+        "[protocol]%s",
+        resending, losing, has_auto ? "remove the value auto, and " : "", lines, in_each_file(plan));
+}
+
+static void report_timeout(const Plan *plan, const Split *split, bool asks_for_over, Faults *faults)
+{
+    g_autofree char *fixed = rows_text(plan, split->rows[false]), *dynamic = rows_text(plan, split->rows[true]);
+    const char *usual = params_find(network_params, "connection-timeout")->fallback;
+    faults_add(
+        faults, line_of(plan, "network"), "network", "connection-timeout",
+        "missing%s: by default, a connection would outlast a cut of %s in %s, but only of " DEFAULT_TIMEOUT
+        " in %s; to wait as QUIC does, write 'connection-timeout = %s' in [network]%s; to notice crashes as soon "
+        "as a tree does, write 'connection-timeout = " DEFAULT_TIMEOUT "' in [network]%s",
+        asks_for_over ? " for over = connection" : "", usual, fixed, dynamic, usual, in_each_file(plan),
+        in_each_file(plan));
+}
+
+static bool is_unwritten(const Entry *over)
+{
+    return !over || g_str_equal(over->value, "auto");
+}
+
+/* Returns true if it has reported an error. */
+static bool check_over(const Plan *plan, const GPtrArray *settings, Faults *faults)
+{
+    g_auto(Split) by_resending = split_new();
+    bool has_auto = false;
+    for (uint32_t i = 0; i < settings->len; i++) {
+        const Scenario *row = plan->scenarios[i];
+        const Entry *over = ini_entry(settings->pdata[i], "protocol", NULL, "over");
+        if (!row->protocol.config || !is_unwritten(over) || transport_keeps_datagrams(row, row->protocol.variant))
+            continue;
+
+        g_array_append_val(by_resending.rows[scenario_has_connections(row)], i);
+        has_auto |= over != NULL;
+    }
+
+    bool differs = by_resending.rows[false]->len && by_resending.rows[true]->len;
+    if (differs)
+        report_over(plan, &by_resending, has_auto, faults);
+    return differs;
+}
+
+/* If `over` is asked for, the answer may give connections to more rows. */
+static void check_timeout(const Plan *plan, const GPtrArray *settings, bool asks_for_over, Faults *faults)
+{
+    g_auto(Split) by_dynamic = split_new();
+    for (uint32_t i = 0; i < settings->len; i++) {
+        const Scenario *row = plan->scenarios[i];
+        if (!row->protocol.config || ini_entry(settings->pdata[i], "network", NULL, "connection-timeout"))
+            continue;
+
+        const Entry *over = ini_entry(settings->pdata[i], "protocol", NULL, "over");
+        if (scenario_has_connections(row) || (asks_for_over && is_unwritten(over)))
+            g_array_append_val(by_dynamic.rows[scenario_overlay(row)->live != NULL], i);
+    }
+
+    if (by_dynamic.rows[false]->len && by_dynamic.rows[true]->len)
+        report_timeout(plan, &by_dynamic, asks_for_over, faults);
+}
+
+void transport_check(const Plan *plan, const GPtrArray *settings, Faults *faults)
+{
+    bool asks_for_over = any_row(plan, scenario_loses_messages) && check_over(plan, settings, faults);
+    if (any_row(plan, scenario_cuts_links))
+        check_timeout(plan, settings, asks_for_over, faults);
+}
