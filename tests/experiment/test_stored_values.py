@@ -65,6 +65,21 @@ rpc = s
 calls = 30
 deadline = 100 ms
 """
+ZEROMQ = CALLS.partition("[rpc s]")[0] + """[producer seller]
+processes = client
+to = out
+count = 5
+[consumer clerk]
+processes = server
+from = in
+[variant zeromq]
+zmq.out.processes = client
+zmq.out.type = PUB
+zmq.out.bind = client.out
+zmq.in.processes = server
+zmq.in.type = SUB
+zmq.in.connect = client.out
+"""
 
 
 def meta(directory, key):
@@ -92,12 +107,54 @@ def names_no_cause(what, directory, *options):
     check(done.returncode and "differs from the stored run" in done.stderr and not done.stdout, what, done)
 
 
+def like(then, now):
+    """Leaves out the members that later releases have added."""
+    if isinstance(then, dict):
+        return {key: like(then[key], now.get(key)) for key in then}
+    if isinstance(then, list) and len(then) == len(now):
+        return [like(*pair) for pair in zip(then, now)]
+    return now
+
+
 def test_why_of_a_release():
     """why.json is the answer of the release itself, with the numbers of its remedies."""
     for name in "repair", "repair-3":
         then = json.loads((RELEASED / "1.9.0" / name / "why.json").read_text())
         now = ask("why", unpack("1.9.0", name), "-j1")
-        equal({key: now[key] for key in then}, then, f"why repeats {name} of 1.9.0 with its own values")
+        equal(like(then, now), then, f"why repeats {name} of 1.9.0 with its own values")
+
+
+def test_redefined_metrics():
+    run(write("s.ini", MESH), "-j1")
+    expected = [variant["runs"] for variant in causes("out")]
+    alter("out", version="1.9.0")
+    with sqlite3.connect("out/results.db") as db:
+        db.execute("UPDATE metric SET value = value + 1 WHERE name IN ('hops_mean', 'bytes_per_byte')")
+    equal([variant["runs"] for variant in causes("out")], expected, "a metric of an older definition is no obstacle")
+
+    for name in "payload_messages", "arrived", "deliveries", "latency_mean_ms":
+        for change in 1, -1:
+            with sqlite3.connect("out/results.db") as db:
+                db.execute("UPDATE metric SET value = value + ? WHERE name = ?", (change, name))
+            if change > 0:
+                names_no_cause(f"another value of {name} is one", "out")
+
+
+def test_source_that_was_down():
+    """Before 2.1.0, the 29 receivers did not miss the two publications of the dead source."""
+    run(write("s.ini", MESH + "[failure f]\nkind = crash\nnodes = 0\nat = 1500 ms\n"), "-j1")
+    alter("out", version="2.0.0")
+    with sqlite3.connect("out/results.db") as db:
+        db.execute("UPDATE metric SET denominator = denominator - 58, value = numerator / (denominator - 58) "
+                   "WHERE name = 'delivery_ratio'")
+    says(0, "source", "why explains a run whose source was down", "why", "out", "-j1")
+
+
+def test_renamed_key_in_a_variant():
+    run(write("z.ini", ZEROMQ), "-j1")
+    expected = text("why", "out", "-j1")
+    alter("out", scenario=ZEROMQ.replace("zmq.out.processes", "zmq.out.process"))
+    equal(text("why", "out", "-j1"), expected, "a stored variant may have the former name of a key")
 
 
 def test_other_defaults():
@@ -194,6 +251,9 @@ def test_paths():
 
 
 test_why_of_a_release()
+test_redefined_metrics()
+test_source_that_was_down()
+test_renamed_key_in_a_variant()
 test_other_defaults()
 test_former_arguments()
 test_other_drain()
