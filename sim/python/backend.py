@@ -34,8 +34,8 @@ WHEEL = "Wheel-Version: 1.0\nGenerator: banyan\nRoot-Is-Purelib: {}\nTag: {}\n"
 ANYWHERE = "py3-none-any"
 # pip always shows the version, and does not take a wheel with another version for one that is installed already.
 WITHOUT_PROGRAM = "+module.only"
-MANUAL = ("README.md", "LICENSE", ".github/RELEASES.md", ".github/UPGRADING.md", ".github/ARCHIVE.md",
-          ".github/CONTRIBUTING.md", "sim/README.md", "sim/engine.md", "tests/README.md")
+MANUAL = ("README.md", "LICENSE", ".github/RELEASES.md", ".github/UPGRADING.md", ".github/CONTRIBUTING.md",
+          "sim/README.md", "sim/engine.md", "tests/README.md")
 
 
 def _version() -> str:

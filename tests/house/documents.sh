@@ -56,7 +56,6 @@ done
 
 corrections() {
     awk '/^###? / { within = /^### Corrected in / } within && !/^### /' .github/RELEASES.md
-    sed -n '/^## Corrected in 1\.[1-9]/,/^## Corrected in 1\.0\.0/p' .github/ARCHIVE.md
 }
 corrections | awk '/^####? / && !/^#+ Repeat (the runs|only the command)( of [0-9.]+)?$/ ||
                    /^\| / && !/^\| (`|if you use )/ { print "# " $0; found = 1 }
@@ -103,7 +102,7 @@ cat "$scratch/missing"
 [ ! -s "$scratch/missing" ]
 outcome $? "the map of the source names every directory"
 
-! grep -h '^| `' .github/RELEASES.md .github/ARCHIVE.md | sort | uniq -d | sed 's/^/# twice: /' | grep .
+! grep -h '^| `' .github/RELEASES.md | sort | uniq -d | sed 's/^/# twice: /' | grep .
 outcome $? "no correction is listed twice"
 
 .ci/install "${BANYAN:-./banyan}" "$scratch" /usr
