@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "analysis/trial_samples.h"
 
+#include <string.h>
+
 #include "experiment/database/in_memory.h"
 #include "experiment/database/old_defaults.h"
 #include "experiment/database/schema.h"
@@ -88,18 +90,61 @@ static bool store_runs(sqlite3 *db, const TrialRuns *runs, const TrialVariant *v
     return true;
 }
 
+/* A search needs hundreds of these.  Copying the first is several times as fast as creating its tables again. */
+static sqlite3 *database_new(GError **error)
+{
+    static unsigned char *first;
+    static sqlite3_int64 size;
+
+    g_autoptr(sqlite3) db = NULL;
+    if (sqlite3_open(IN_MEMORY, &db) != SQLITE_OK)
+        return database_fail(db, IN_MEMORY, error), NULL;
+    if (!first && !schema_create(db, IN_MEMORY, error))
+        return NULL;
+    if (!first)
+        first = sqlite3_serialize(db, "main", &size, 0);
+
+    unsigned char *copy = first ? sqlite3_malloc64((sqlite3_uint64)size) : NULL;
+    unsigned flags = SQLITE_DESERIALIZE_FREEONCLOSE | SQLITE_DESERIALIZE_RESIZEABLE;
+    if (!copy || sqlite3_deserialize(db, "main", memcpy(copy, first, (size_t)size), size, size, flags) != SQLITE_OK)
+        return database_fail(db, IN_MEMORY, error), NULL;
+
+    sqlite3_file_control(db, "main", SQLITE_FCNTL_SIZE_LIMIT, &(sqlite3_int64){ INT64_MAX });
+    return database_exec(db, IN_MEMORY, "PRAGMA journal_mode = OFF; BEGIN", error) ? g_steal_pointer(&db) : NULL;
+}
+
+/* The result takes over *db. */
+static Samples *read_all(sqlite3 **db, GError **error)
+{
+    Samples *samples = samples_borrow(*db, NULL, SAMPLES_ALL, error);
+    if (samples) {
+        samples->borrows = false;
+        *db = NULL;
+    }
+    return samples;
+}
+
 Samples *trial_samples_new(const TrialRuns *runs, const TrialVariant *variants, guint count, GError **error)
 {
     g_auto(GStrv) names = unused_names(runs->plan, count);
-    sqlite3 *db = NULL;
-    bool is_open = sqlite3_open(IN_MEMORY, &db) == SQLITE_OK || database_fail(db, IN_MEMORY, error);
-    bool is_filled = is_open && schema_create(db, IN_MEMORY, error) && describe(db, runs, variants, names, error) &&
-                     store_runs(db, runs, variants, names, error) && upgrade_view(db, IN_MEMORY, error);
+    g_autoptr(sqlite3) db = database_new(error);
+    bool is_filled = db && describe(db, runs, variants, names, error) && store_runs(db, runs, variants, names, error) &&
+                     upgrade_view(db, IN_MEMORY, error);
+    return is_filled ? read_all(&db, error) : NULL;
+}
 
-    Samples *samples = is_filled ? samples_borrow(db, NULL, SAMPLES_ALL, error) : NULL;
-    if (samples)
-        samples->borrows = false;
-    else
-        sqlite3_close(db);
-    return samples;
+Samples *trial_samples_apart(const Plan *plan, const Trial *list, guint count, GError **error)
+{
+    g_auto(GStrv) names = unused_names(plan, count);
+    g_autoptr(sqlite3) db = database_new(error);
+    g_autoptr(Rows) rows = db ? rows_new(db, IN_MEMORY, error) : NULL;
+    if (!rows || !meta_set(db, IN_MEMORY, "scenario", plan->text, error))
+        return NULL;
+
+    for (guint i = 0; i < count; i++)
+        if (!rows_put(rows, &(RunKey){ i + 1, names[i], "{}", 0, list[i].seed }, list[i].result, error))
+            return NULL;
+
+    g_clear_pointer(&rows, rows_free);
+    return read_all(&db, error);
 }

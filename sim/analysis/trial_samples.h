@@ -3,6 +3,7 @@
 #pragma once
 #include "report/stored/samples.h"
 #include "scenario/edit.h"
+#include "world/trial.h"
 
 /* A scenario with some changed lines, and its runs. */
 typedef struct {
@@ -21,3 +22,7 @@ typedef struct {
 
 /* Returns results in memory, with these variants in their order, and one sweep point.  On failure, returns NULL. */
 Samples *trial_samples_new(const TrialRuns *runs, const TrialVariant *variants, guint count, GError **error);
+
+/* The same with each trial as a variant, whose only replication is 0.  Use only their values: the rows do not know
+ * their settings. */
+Samples *trial_samples_apart(const Plan *plan, const Trial *list, guint count, GError **error);

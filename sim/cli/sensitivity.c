@@ -176,6 +176,8 @@ static bool prepare(const Experiment *experiment, Sensitivity *sensitivity, GErr
     g_autoptr(Samples) samples = simulate_to_samples(experiment, error);
     if (!samples || !choose_question(samples, sensitivity, error))
         return false;
+    sensitivity_judge(sensitivity, samples);
+
     g_autoptr(GPtrArray) remarks = remark_texts(samples);
     if (headline_differs(samples) && strcmp(sensitivity->metrics[0], HEADLINE_OF_FAILURE) != 0)
         g_ptr_array_add(remarks, g_strdup(HEADLINE_NOTE));

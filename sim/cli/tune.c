@@ -106,8 +106,8 @@ const Command command_tune = {
     .example = "goal.ini --minimize messages",
     .usage = "SCENARIO --minimize COST [options]",
     .summary = "find the cheapest setting that meets the expectations",
-    .details = "Searches the variants and the [sweep].  A setting meets an [expect] section if its whole 95 % "
-               "confidence interval does.  A goal of exactly 0 or 100 % is met if no run misses it.  An [expect] with "
+    .details = "Searches the variants and the [sweep].  A setting meets an [expect] section if its runs "
+               "prove it, as in `run`.  A goal of exactly 0 or 100 % is met if no run misses it.  An [expect] with "
                "`of` or `where` applies only to the matching settings, and a setting without any goal cannot win.  A "
                "limit on a percentile counts a miss as never arriving.  Another goal on a metric that counts only some "
                "observations, such as a mean latency, also requires that it covers 90 % of them (99 % for a maximum), "

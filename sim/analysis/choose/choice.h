@@ -72,11 +72,6 @@ double choice_limit(const Choice *choice, const char *metric);
 /* The remark of the winner's runs that a longer stream has settled, or NULL. */
 const char *choice_settled_remark(const Choice *choice);
 
-/* ---- evidence.c ---- */
-
-/* Sets Standing.samples, and whether a lower bound or the interval of the interruption leaves a goal unproven. */
-bool standing_summarize(const Choice *choice, Standing *standing, GError **error);
-
 /* ---- chosen.c ---- */
 
 /* Fails if the directory has results that may move only with --update. */

@@ -19,6 +19,7 @@ static void setup_free(gpointer data)
     g_clear_pointer(&setup->measurable, setup_free);
     g_clear_pointer(&setup->longer, setup_free);
     g_hash_table_unref(setup->runs);
+    g_clear_pointer(&setup->evidence, g_hash_table_unref);
     edited_free(setup->edited);
     ini_free(setup->keys);
     g_free(setup->text);
@@ -130,6 +131,7 @@ static Setup *setup_new(const Contender *contender, const Picks *picks)
 {
     Setup *setup = g_new0(Setup, 1);
     setup->runs = g_hash_table_new_full(NULL, NULL, NULL, measured_free);
+    setup->evidence = g_hash_table_new_full(g_bytes_hash, g_bytes_equal, (GDestroyNotify)g_bytes_unref, g_free);
     setup->length = 1;
     setup->packets = contender->scale->packets;
 

@@ -31,6 +31,7 @@ typedef struct Setup {
     Edited *edited;                    /* edited->scenario is NULL if the keys do not fit the question */
     double packets;                    /* of all publications */
     GHashTable *runs;                  /* maps a replication to its MeasuredRun; the search fills it */
+    GHashTable *evidence;              /* the answers of evidence_of(); NULL for a longer stream */
     double length;                     /* of its workload, as a multiple of the written one */
     struct Setup *measurable, *longer; /* see contender_longer(); owned */
 } Setup;

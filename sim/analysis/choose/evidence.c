@@ -1,67 +1,94 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Reads the runs of a standing as results, so that they have the values, marks and intervals of `run`. */
-#include "analysis/choose/choice.h"
-#include "analysis/trial_samples.h"
-#include "report/judge/expectation.h"
-#include "report/stored/final_losses.h"
+#include "analysis/choose/evidence.h"
 
-/* `measured` is an array of MeasuredRun *.  Leaves *samples unchanged if no run has a result. */
-static bool summarize_runs(const Choice *choice, const Standing *standing, const GPtrArray *measured, Samples **samples,
-                           GError **error)
+#include <math.h>
+
+#include "analysis/trial_samples.h"
+
+bool evidence_read(const Contender *contender, const Setup *setup, const GPtrArray *runs, Samples **samples,
+                   GError **error)
 {
-    g_autofree uint32_t *replications = g_new(uint32_t, measured->len + 1);
+    g_autofree uint32_t *replications = g_new(uint32_t, runs->len + 1);
     g_autoptr(GPtrArray) results = g_ptr_array_new();
-    for (guint i = 0; i < measured->len; i++) {
-        const Trial *trial = &((const MeasuredRun *)measured->pdata[i])->trial;
+    for (guint i = 0; i < runs->len; i++) {
+        const Trial *trial = &((const MeasuredRun *)runs->pdata[i])->trial;
         replications[results->len] = trial->name.replication;
         if (trial->result)
             g_ptr_array_add(results, trial->result);
     }
+    *samples = NULL;
     if (!results->len)
         return true;
 
-    const Contender *contender = standing->contender;
-    g_autoptr(GArray) lines = setup_lines(standing->setup);
-    TrialRuns runs = { contender->family ? choice->question->base : choice->question->written, contender->variant, 0,
-                       replications, results->len };
-    *samples = trial_samples_new(&runs, &(TrialVariant){ lines, standing->setup->edited->scenario, results }, 1, error);
+    const Question *question = contender->question;
+    g_autoptr(GArray) lines = setup_lines(setup);
+    TrialRuns trials = { contender->family ? question->base : question->written, contender->variant, 0, replications,
+                         results->len };
+    *samples = trial_samples_new(&trials, &(TrialVariant){ lines, setup->edited->scenario, results }, 1, error);
     if (*samples)
-        samples_add_zeros(*samples, choice->metric);
+        expectation_look_up(question->base, *samples);
     return *samples != NULL;
 }
 
-/* The search has used only the variation between the runs, so that a failure which none has had rejects no setting. */
-static bool check_interruption(const Choice *choice, Standing *standing, const Expect *goal, GError **error)
+/* If the written workload is too short for a measure of load, the longer stream gives it. */
+static Judgement judge_load(const Contender *contender, const Setup *setup, const GPtrArray *runs, const Expect *goal)
 {
-    g_autoptr(Samples) further = NULL;
-    if (!summarize_runs(choice, standing, standing->further_runs, &further, error))
-        return false;
-
-    double high = samples_named(further ? further : standing->samples, 0, 0, goal->metric).high;
-    if (high > 0 && !expectation_holds(goal, high)) {
-        standing->too_few_runs = true;
-        standing->possible_interruption = high;
+    g_autoptr(GPtrArray) longer = g_ptr_array_new();
+    for (guint i = 0; i < runs->len; i++) {
+        const MeasuredRun *run = runs->pdata[i];
+        g_ptr_array_add(longer, (gpointer)(run->load ? run->load : run));
     }
-    return true;
+
+    g_autoptr(Samples) samples = NULL;
+    if (!evidence_read(contender, setup, longer, &samples, NULL) || !samples)
+        return (Judgement){ .verdict.judged.value = NAN };
+    return goal_judge(goal, samples, (RowId){ 0, 0 });
 }
 
-bool standing_summarize(const Choice *choice, Standing *standing, GError **error)
+static void evidence_add(Evidence *evidence, const Judgement *judgement)
 {
-    if (!summarize_runs(choice, standing, standing->runs, &standing->samples, error))
-        return false;
+    const RowVerdict *verdict = &judgement->verdict;
+    evidence->shortfall += goal_shortfall(&verdict->goal, verdict->lacks_end ? INFINITY : verdict->judged.value);
+    evidence->is_too_close |= judgement->is_too_close;
+    if (judgement->doubt == DOUBT_BOUND)
+        evidence->bound_goal = judgement->expect;
 
-    standing->possible_interruption = 0;
-    standing->bound_goal = NULL;
-    if (standing->verdict != VERDICT_MEETS)
-        return true;
+    bool is_first = evidence->unproven.doubt == DOUBT_NONE;
+    if (judgement_lacks_runs(judgement) && (is_first || judgement->runs_needed > evidence->unproven.runs_needed))
+        evidence->unproven = *judgement;
+}
 
-    const GPtrArray *goals = choice->question->base->expects;
+/* Runs that cannot be read miss the goals.  The error shows when the standing is read for the answer. */
+static Evidence evidence_new(const Contender *contender, const Setup *setup, const GPtrArray *runs, double of_load)
+{
+    g_autoptr(Samples) samples = NULL;
+    if (!evidence_read(contender, setup, runs, &samples, NULL) || !samples)
+        return (Evidence){ .shortfall = INFINITY };
+
+    Evidence evidence = { .shortfall = of_load };
+    const GPtrArray *goals = contender->question->base->expects;
     for (guint i = 0; i < goals->len; i++) {
         const Expect *goal = goals->pdata[i];
-        if (standing->samples && expectation_rests_on_bound(goal, standing->samples, 0, 0))
-            standing->bound_goal = goal;
-        if (is_interruption(goal->metric) && !goal_is_exact(goal) && !check_interruption(choice, standing, goal, error))
-            return false;
+        Judgement judgement = goal_judge(goal, samples, (RowId){ 0, 0 });
+        if (!judgement.verdict.judged.count && metric_is_of_load(goal->metric))
+            judgement = judge_load(contender, setup, runs, goal);
+        evidence_add(&evidence, &judgement);
     }
-    return true;
+    return evidence;
+}
+
+Evidence evidence_of(const Contender *contender, Setup *setup, const GPtrArray *runs)
+{
+    double of_load = runs_load_shortfall((const MeasuredRun *const *)runs->pdata, runs->len);
+    if (isinf(of_load))
+        return (Evidence){ .shortfall = INFINITY };
+
+    g_autoptr(GBytes) key = g_bytes_new(runs->pdata, runs->len * sizeof *runs->pdata);
+    Evidence *known = g_hash_table_lookup(setup->evidence, key);
+    if (!known) {
+        known = g_new(Evidence, 1);
+        *known = evidence_new(contender, setup, runs, of_load);
+        g_hash_table_insert(setup->evidence, g_steal_pointer(&key), known);
+    }
+    return *known;
 }

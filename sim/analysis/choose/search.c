@@ -70,7 +70,7 @@ static const MeasuredRun *run_of(Descent *search, Setup *setup, uint32_t replica
 
 static double shortfall_of_run(const Descent *search, const MeasuredRun *run)
 {
-    return run->expects_nothing ? 0 : goals_shortfall(search->goals, &run, 1, false);
+    return run->expects_nothing ? 0 : goals_shortfall(search->goals, &run, 1);
 }
 
 static Score score_in(Descent *search, Setup *setup, const uint32_t *seeds, guint count)
@@ -82,7 +82,7 @@ static Score score_in(Descent *search, Setup *setup, const uint32_t *seeds, guin
     for (guint i = 0; i < count; i++)
         runs[i] = run_of(search, setup, seeds[i]);
 
-    Score score = { goals_shortfall(search->goals, runs, count, false), 0 };
+    Score score = { goals_shortfall(search->goals, runs, count), 0 };
     guint costs = 0;
     for (guint i = 0; i < count; i++) {
         if (!isnan(runs[i]->cost)) {
@@ -284,9 +284,19 @@ static void optimize(Descent *search, uint32_t attempt)
 
 /* ---- confirming ---- */
 
-static double shortfall_of(const Descent *search, const GPtrArray *runs, bool surely)
+static Evidence judge(const Descent *search, const Standing *standing, const GPtrArray *runs)
 {
-    return goals_shortfall(search->goals, (const MeasuredRun *const *)runs->pdata, runs->len, surely);
+    return evidence_of(search->contender, standing->setup, runs);
+}
+
+static bool is_clearly_met(Evidence evidence)
+{
+    return evidence.shortfall == 0 && !evidence.is_too_close;
+}
+
+static bool are_too_few(Evidence evidence)
+{
+    return evidence.unproven.doubt != DOUBT_NONE;
 }
 
 /* Replaces the contents of `runs` by `count` consecutive replications, starting at `first`. */
@@ -303,21 +313,16 @@ static bool confirm(Descent *search, Standing *standing, uint32_t attempt, uint3
 {
     const Plan *base = search->contender->question->base;
     list_block(search, standing->setup, base->first_replication + attempt * confirming, confirming, standing->runs);
-    if (search->waits || shortfall_of(search, standing->runs, true) > 0)
+    if (search->waits || !is_clearly_met(judge(search, standing, standing->runs)))
         return false;
 
     const uint32_t counts[] = { MIN(base->replications, confirming), confirming };
     for (size_t i = 0; i < G_N_ELEMENTS(counts); i++) {
         list_block(search, standing->setup, base->first_replication, counts[i], standing->runs);
-        if (search->waits || shortfall_of(search, standing->runs, false) > 0)
+        if (search->waits || judge(search, standing, standing->runs).shortfall > 0)
             return false;
     }
     return true;
-}
-
-static bool are_too_few(const Descent *search, const GPtrArray *runs)
-{
-    return goals_need_more_runs(search->goals, (const MeasuredRun *const *)runs->pdata, runs->len);
 }
 
 /* Makes these runs the evidence against a setting.  Returns false. */
@@ -370,13 +375,12 @@ static uint32_t further_limit(const Descent *search)
 }
 
 /* Returns how many further runs should follow these; 0: no more. */
-static uint32_t further_count(const Descent *search, const GPtrArray *runs)
+static uint32_t further_count(const Descent *search, const GPtrArray *runs, double needed)
 {
     const double margin = 1.1; /* the estimate changes a little with the new runs */
     if (runs->len < FURTHER_RUNS_USUAL)
         return 2 * runs->len;
 
-    double needed = goals_unproven(search->goals, (const MeasuredRun *const *)runs->pdata, runs->len).runs_needed;
     if (needed <= runs->len || needed > further_limit(search))
         return 0;
     return (uint32_t)fmin(ceil(margin * needed), further_limit(search));
@@ -385,19 +389,20 @@ static uint32_t further_count(const Descent *search, const GPtrArray *runs)
 static bool holds_against_rare_failures(Descent *search, Standing *standing, uint32_t attempt)
 {
     uint32_t least = has_failures(search) && standing->runs->len < FURTHER_RUNS_FAILURES ? FURTHER_RUNS_FAILURES : 0;
-    if (!least && !are_too_few(search, standing->runs))
+    if (!least && !are_too_few(judge(search, standing, standing->runs)))
         return true;
 
     uint32_t first = search->seeds[SEARCH_SEEDS - 1] + 1 + attempt * further_limit(search);
     g_autoptr(GPtrArray) runs = g_ptr_array_new();
     for (uint32_t count = FURTHER_RUNS_FIRST; count > 0;) {
         list_block(search, standing->setup, first, count, runs);
-        if (search->waits || shortfall_of(search, runs, false) > 0)
+        Evidence evidence = judge(search, standing, runs);
+        if (evidence.shortfall > 0)
             break;
 
-        count = further_count(search, runs);
-        bool enough = count == 0 || (runs->len >= least && !are_too_few(search, runs));
-        if (enough && shortfall_of(search, runs, true) == 0) {
+        count = further_count(search, runs, evidence.unproven.runs_needed);
+        bool enough = count == 0 || (runs->len >= least && !are_too_few(evidence));
+        if (enough && is_clearly_met(evidence)) {
             if (!sustains_load(search, standing, runs))
                 return false;
             g_ptr_array_extend(standing->further_runs, runs, NULL, NULL);
@@ -419,16 +424,18 @@ static bool passes_final_tests(Descent *search, Standing *standing, uint32_t att
 static void decide(const Descent *search, Standing *standing, bool meets)
 {
     standing->decided = true;
-    standing->shortfall = shortfall_of(search, standing->runs, false);
+    Evidence last = judge(search, standing, standing->runs);
+    standing->shortfall = last.shortfall;
+    standing->is_too_close = !meets && !search->contender->family && last.shortfall == 0 && last.is_too_close;
     standing->verdict = meets ? VERDICT_MEETS : VERDICT_MISSES;
     if (goals_overloaded((const MeasuredRun *const *)standing->runs->pdata, standing->runs->len))
         standing->verdict = VERDICT_OVERLOADED;
 
-    const GPtrArray *evidence = standing->further_runs->len ? standing->further_runs : standing->runs;
-    standing->too_few_runs = meets && are_too_few(search, evidence);
-    standing->unproven = (GoalJudgement){ 0 };
-    if (meets)
-        standing->unproven = goals_unproven(search->goals, (const MeasuredRun *const *)evidence->pdata, evidence->len);
+    const GPtrArray *runs = standing->further_runs->len ? standing->further_runs : standing->runs;
+    Evidence evidence = meets ? judge(search, standing, runs) : (Evidence){ 0 };
+    standing->too_few_runs = are_too_few(evidence);
+    standing->unproven = evidence.unproven;
+    standing->bound_goal = evidence.bound_goal;
 }
 
 static bool has_failed(const Descent *search, const Setup *setup)
@@ -464,14 +471,15 @@ static bool attempt_once(Descent *search, Standing *standing, uint32_t attempt, 
         g_ptr_array_add(standing->runs, (gpointer)run_of(search, setup, search->seeds[i]));
 
     /* A variant of the user has only one chance, which two unlucky seeds must not take. */
-    double shortfall = shortfall_of(search, standing->runs, false);
+    const MeasuredRun *const *runs = (const MeasuredRun *const *)standing->runs->pdata;
+    double shortfall = goals_shortfall(search->goals, runs, standing->runs->len);
     if (search->contender->family ? shortfall > 0 : isinf(shortfall))
         return false;
     if (confirm(search, standing, attempt, confirming) && passes_final_tests(search, standing, attempt))
         return true;
 
     search->failed[attempt] = setup;
-    const MeasuredRun *const *runs = (const MeasuredRun *const *)standing->runs->pdata;
+    runs = (const MeasuredRun *const *)standing->runs->pdata;
     search->seeds[search->seed_count++] = runs[worst_of(search, runs, standing->runs->len)]->trial.name.replication;
     return false;
 }

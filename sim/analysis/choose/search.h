@@ -12,8 +12,7 @@
  *
  * The shortfall (goals.h) is the distance of some runs from the goals; it is 0 if they meet them. */
 #pragma once
-#include "analysis/choose/contender.h"
-#include "analysis/choose/goals.h"
+#include "analysis/choose/evidence.h"
 
 enum { SEARCH_SEEDS = 2, SEARCH_CONFIRMATIONS = 4 };
 
@@ -26,17 +25,15 @@ typedef struct {
     Contender *contender;
     bool decided;
     ChoiceVerdict verdict;
-    Setup *setup;           /* its best setting */
-    GPtrArray *runs;        /* array of MeasuredRun *: its last confirmation or search */
-    Samples *samples;       /* these runs as results; the caller sets and frees it */
-    double shortfall;       /* of these runs */
-    bool too_few_runs;      /* it meets the goals, but a rare failure could turn this */
-    GoalJudgement unproven; /* then the result of goals_unproven() */
+    Setup *setup;       /* its best setting */
+    GPtrArray *runs;    /* array of MeasuredRun *: its last confirmation or search */
+    Samples *samples;   /* these runs as results; the caller sets and frees it */
+    double shortfall;   /* of these runs */
+    bool is_too_close;  /* a variant of the user misses only because its interval reaches beyond a goal */
+    bool too_few_runs;  /* it meets the goals, but a rare failure could turn this */
+    Judgement unproven; /* then as in Evidence */
 
     const Expect *bound_goal; /* an upper limit that only a lower bound meets; else NULL */
-
-    /* The upper end of the interval of the interruption, in ms, if only that misses a goal; else 0. */
-    double possible_interruption;
 
     bool finalist;           /* set by the caller for a prospective winner, which gets further tests */
     GPtrArray *further_runs; /* array of MeasuredRun *: those in which it held against rare failures */

@@ -5,7 +5,7 @@
 
 #include "analysis/cells.h"
 #include "analysis/choose/choice.h"
-#include "report/judge/time_goal.h"
+#include "report/stored/final_losses.h"
 #include "report/stored/headline.h"
 #include "report/format/json.h"
 #include "report/format/layout.h"
@@ -85,16 +85,15 @@ static void add_headline(GString *text, const Choice *choice)
         g_string_append_printf(text, "\"%s\" %s the best of %u protocols that meet %s.", name,
                                choice_open_cost(choice) ? "may be" : "is", choice->meeting, goals);
     add_cost(text, choice);
-    if (choice->standings->unproven.runs_needed > 0) {
-        g_autofree char *doubt = goal_unproven_text(&choice->standings->unproven);
+
+    const Standing *best = choice->standings;
+    if (best->too_few_runs && is_interruption(best->unproven.expect->metric) && best->unproven.doubt == DOUBT_CHANCE) {
+        add_possible_interruption(text, best->unproven.verdict.judged.high);
+    } else if (best->too_few_runs || best->bound_goal) {
+        Judgement bound = { .expect = best->bound_goal, .doubt = DOUBT_BOUND };
+        g_autofree char *doubt = goal_unproven_text(best->bound_goal ? &bound : &best->unproven);
         g_string_append_printf(text, "  %s", doubt);
     }
-    if (choice->standings->bound_goal) {
-        g_autofree char *doubt = goal_bound_text(choice->standings->bound_goal);
-        g_string_append_printf(text, "  %s", doubt);
-    }
-    if (choice->standings->possible_interruption > 0)
-        add_possible_interruption(text, choice->standings->possible_interruption);
 }
 
 /* ---- the table ---- */
@@ -150,6 +149,8 @@ static const char *verdict_text(const Standing *standing)
 {
     if (standing->too_few_runs || standing->bound_goal)
         return "not proven";
+    if (standing->is_too_close)
+        return "too close";
     if (standing->verdict != VERDICT_MISSES)
         return standing->verdict == VERDICT_MEETS ? "meets" : "overloaded";
     return standing->contender->family ? "none found" : "misses";
@@ -158,11 +159,11 @@ static const char *verdict_text(const Standing *standing)
 static double goal_value(const Choice *choice, const Standing *standing, guint index)
 {
     const Expect *goal = choice->question->base->expects->pdata[index];
-    if (goal_limits_percentile(goal))
+    if (!standing->samples || metric_is_of_load(goal->metric))
         return standing_mean(standing, goal->metric);
 
-    const GPtrArray *runs = standing->runs;
-    return goals_value(choice->question->base->expects, index, (const MeasuredRun *const *)runs->pdata, runs->len);
+    RowVerdict verdict = expectation_in_row(goal, standing->samples, (RowId){ 0, 0 });
+    return verdict.lacks_end ? NAN : verdict.observed.value;
 }
 
 /* The column of a goal shows the value that was judged. */
@@ -171,7 +172,8 @@ static double cell_value(const Choice *choice, const Standing *standing, const c
     const GPtrArray *goals = choice->question->base->expects;
     for (guint i = 0; i < goals->len; i++) {
         const Expect *goal = goals->pdata[i];
-        if ((goal->pooled || measure_is_pooled(metric)) && strcmp(goal->metric, metric) == 0)
+        bool is_special = goal->pooled || measure_is_pooled(metric) || expectation_limits_maximum(goal);
+        if (is_special && strcmp(goal->metric, metric) == 0)
             return goal_value(choice, standing, i);
     }
     return standing_cell(standing, metric).estimate.value;
@@ -346,7 +348,8 @@ static void add_standing(JsonBuilder *json, const Choice *choice, const Standing
 {
     static const char *const verdicts[] = { "meets", "misses", "overloaded" };
     const GPtrArray *goals = choice->question->base->expects;
-    json_add(json, "{ family: %s, verdict: %s", standing->contender->name, verdicts[standing->verdict]);
+    json_add(json, "{ family: %s, verdict: %s", standing->contender->name,
+             standing->is_too_close ? "close" : verdicts[standing->verdict]);
     add_keys(json, standing->setup ? standing->setup->keys : NULL);
     add_member(json, "cost", standing_mean(standing, choice->metric));
     for (size_t i = 0; i < G_N_ELEMENTS(means); i++)

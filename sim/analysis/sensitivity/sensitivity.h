@@ -9,6 +9,7 @@
 #pragma once
 #include "analysis/sensitivity/sensitivity_runs.h"
 #include "report/document/document.h"
+#include "report/judge/proof.h"
 
 /* The number of keys that are tested with new seeds: for the answer, and in addition for the latency.  Further keys are
  * tested only if their effect is striking. */
@@ -55,6 +56,8 @@ typedef struct Sensitivity {
     const char *latency_metric; /* gets a second answer from the same screening runs; NULL: none */
     bool is_second;             /* this is such an answer, and does not own `variations` */
 
+    GArray *goals; /* array of Judgement, from sensitivity_judge(); the rows are those of the plan */
+
     /* sensitivity_search() sets these members. */
     Reading *present;        /* the first metric of each variant as written */
     guint tested;            /* the number of changes that were tested with new seeds */
@@ -77,6 +80,9 @@ typedef struct {
     double runs[2], seconds[2];
 } SensitivityCost;
 SensitivityCost sensitivity_cost(const Sensitivity *sensitivity);
+
+/* Judges the goals for each variant as written, by the own runs of the scenario. */
+void sensitivity_judge(Sensitivity *sensitivity, Samples *samples);
 
 /* Does the search.  Returns false and sets *error if a run of the unchanged scenario fails, or after Ctrl-C. */
 bool sensitivity_search(const Experiment *experiment, Sensitivity *sensitivity, GError **error);

@@ -9,17 +9,15 @@
 #include <string.h>
 
 #include "analysis/sensitivity/sensitivity.h"
+#include "analysis/trial_samples.h"
 #include "core/declared.h"
 #include "core/plain.h"
 #include "experiment/trials.h"
-#include "report/judge/departures.h"
+#include "report/judge/survivor_bias.h"
 #include "report/format/measure.h"
 #include "report/interval/delivery_interval.h"
 #include "report/stored/lower_bound.h"
-#include "report/stored/times.h"
 #include "scenario/quantity.h"
-#include "scenario/rare_counts.h"
-#include "world/features/note_topics.h"
 
 enum { PROBE_SEEDS = 2 }; /* with the screening run, these show that a variation leaves a variant unchanged */
 
@@ -224,17 +222,6 @@ static uint64_t digest_of(const Runs *runs, const RunResult *result)
     return digest;
 }
 
-static bool ended_early(const RunResult *result)
-{
-    return result_has_remark(result, REMARK_END) || result_has_remark(result, REMARK_END_OVERLOADED);
-}
-
-static bool is_lower_bound(const RunResult *result, const char *metric)
-{
-    return (ended_early(result) && time_omits_receivers(metric, metric_in_result, result)) ||
-           time_is_unended(metric, metric_in_result, result) || time_is_growing(metric, metric_in_result, result);
-}
-
 /* True if a run has no case for the metric to count, such as no crash for the time to detect one. */
 static bool has_no_case(const RunResult *result, const char *metric)
 {
@@ -242,21 +229,21 @@ static bool has_no_case(const RunResult *result, const char *metric)
     return result && cases && isnan(result_metric(result, cases->share));
 }
 
-/* A metric of one section takes the share of that section, if there is one. */
-static double omitted_share(const RunResult *result, const char *metric)
+static Reading reading_of(Runs *runs, const Samples *samples, RowId row, const char *metric)
 {
-    const MetricCases *cases = metric_cases(measure_find(metric));
-    if (!result || !cases)
-        return 0;
+    double value = samples_named_at(samples, row, metric, 0);
+    Bound bound = isnan(value) ? BOUND_NONE : row_bound(samples, row, metric);
 
-    g_autofree char *own = g_strconcat(cases->share, strchr(metric, '['), NULL);
-    double covered = run_share_without_departures(result, own);
-    if (isnan(covered))
-        covered = run_share_without_departures(result, cases->share);
-    return isnan(covered) ? 0 : 1 - covered;
+    /* All runs have the same stream, so a growing latency can be compared. */
+    bool is_bound = bound != BOUND_NONE && bound != BOUND_QUEUEING;
+    runs->has_bounds |= is_bound;
+
+    /* So is a ratio with pending deliveries, because an overload would otherwise have no effect. */
+    double covered = caveat_share(samples, metric) < 0 ? 1 : caveat_coverage(samples, row.variant, row.point, metric);
+    return (Reading){ value, is_bound && !is_delivery_ratio(metric), isnan(covered) ? 0 : 1 - covered };
 }
 
-static void trial_read(Runs *runs, RunRequest request, const Trial *trial)
+static void trial_read(Runs *runs, RunRequest request, const Trial *trial, const Samples *samples, RowId row)
 {
     Series *series = request.series;
     ChangedRuns *values = &series->values;
@@ -267,21 +254,10 @@ static void trial_read(Runs *runs, RunRequest request, const Trial *trial)
 
     for (guint m = 0; runs->metrics[m]; m++) {
         g_assert(m < WATCHED_MOST);
-        double value = trial->result ? result_any_metric(trial->result, runs->metrics[m]).value : NAN;
-        g_autofree char *companion = rare_count_companion(runs->metrics[m]);
-        if (isnan(value) && companion && trial->result && !isnan(result_metric(trial->result, companion)))
-            value = 0;
+        Reading reading = reading_of(runs, samples, row, runs->metrics[m]);
         bool is_awaited = !expects_nothing && !has_no_case(trial->result, runs->metrics[m]);
-        if (isnan(value) && is_awaited && sensitivity_is_time(runs->metrics[m]))
-            value = INFINITY;
-
-        Reading reading = { value, trial->result && isfinite(value) && is_lower_bound(trial->result, runs->metrics[m]),
-                            omitted_share(trial->result, runs->metrics[m]) };
-        runs->has_bounds |= reading.is_bound;
-
-        /* Such a ratio is still compared, because an overload would otherwise have no effect. */
-        if (trial->result && value < 1 && is_delivery_ratio(runs->metrics[m]))
-            runs->has_bounds |= ended_early(trial->result);
+        if (isnan(reading.value) && is_awaited && sensitivity_is_time(runs->metrics[m]))
+            reading.value = INFINITY;
 
         if (request.number)
             values->confirmed[m][request.number - 1] = reading;
@@ -305,20 +281,27 @@ static gint by_seed(gconstpointer a, gconstpointer b)
 
 static bool requests_run(Runs *runs, GArray *requests, GError **error)
 {
+    if (!requests->len)
+        return true;
+
     g_array_sort(requests, by_seed);
     g_autofree Trial *list = g_new(Trial, requests->len + 1);
     for (guint i = 0; i < requests->len; i++)
         list[i] = trial_of(runs, g_array_index(requests, RunRequest, i));
 
     bool done = trials_run(runs->trials, list, requests->len, error);
+    g_autoptr(Samples) samples = done ? trial_samples_apart(runs->plan, list, requests->len, error) : NULL;
+    for (guint m = 0; samples && runs->metrics[m]; m++)
+        samples_add_zeros(samples, runs->metrics[m]);
+
     for (guint i = 0; i < requests->len; i++) {
-        if (done)
-            trial_read(runs, g_array_index(requests, RunRequest, i), &list[i]);
+        if (samples)
+            trial_read(runs, g_array_index(requests, RunRequest, i), &list[i], samples, (RowId){ i, 0 });
         trial_clear(&list[i]);
     }
 
     g_array_set_size(requests, 0);
-    return done;
+    return samples != NULL;
 }
 
 /* A run without a source or receiver shows no effect of any key, so the next replication screens instead. */

@@ -417,6 +417,21 @@ static void add_findings(JsonBuilder *json, const Sensitivity *sensitivity)
     json_add(json, "]");
 }
 
+static void add_goals(JsonBuilder *json, const Sensitivity *sensitivity)
+{
+    json_add(json, "goals: [");
+    for (guint i = 0; i < sensitivity->goals->len; i++) {
+        const Judgement *judgement = &g_array_index(sensitivity->goals, Judgement, i);
+        json_add(json, "{ goal: %s, variant: %s, holds:", judgement->expect->name,
+                 sensitivity->plan->variants[judgement->verdict.row.variant]);
+        json_builder_add_boolean_value(json, judgement->verdict.holds);
+        json_add(json, "proven:");
+        json_builder_add_boolean_value(json, judgement->verdict.holds && judgement->is_proven);
+        json_add(json, "}");
+    }
+    json_add(json, "]");
+}
+
 char *sensitivity_json(const Sensitivity *sensitivity)
 {
     const Point *point = &sensitivity->plan->points[sensitivity->point];
@@ -425,6 +440,8 @@ char *sensitivity_json(const Sensitivity *sensitivity)
     json_builder_add_value(json, json_from_string(point->json, NULL));
     json_add(json, "point_label: %s", point->label);
     add_findings(json, sensitivity);
+    if (sensitivity->goals->len)
+        add_goals(json, sensitivity);
 
     json_add(json, "runs: %t, latency:", (gint64)sensitivity->runs);
     if (sensitivity->latency) {

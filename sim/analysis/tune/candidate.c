@@ -4,16 +4,12 @@
 #include <math.h>
 
 #include "core/declared.h"
-#include "report/interval/interruption_interval.h"
-#include "report/interval/validity.h"
 #include "report/judge/expectation.h"
 #include "report/judge/flaw.h"
 #include "report/judge/overload.h"
-#include "report/judge/time_goal.h"
 #include "report/stored/absence.h"
-#include "report/stored/final_losses.h"
-#include "report/stored/headline.h"
-#include "report/stored/percentiles.h"
+#include "report/stored/row_facts.h"
+#include "report/stored/validity.h"
 #include "scenario/metrics.h"
 #include "scenario/quantity.h"
 
@@ -31,64 +27,33 @@ bool tuning_find_row(const Tuning *tuning, const Candidate *setting, guint *vari
     return v >= 0 && p >= 0;
 }
 
-/* Returns the replications `from` to setting->runs - 1.  The results may have more, as after a resumed search.  For a
- * limit on a percentile, the runs have their shares in time. */
-static GoalRuns runs_for(const Tuning *tuning, const Candidate *setting, const Expect *goal, uint32_t from)
-{
-    const Samples *samples = tuning->samples;
-    GoalRuns runs = { .own = g_array_new(FALSE, FALSE, sizeof(Sample)) };
-    int m = samples_find(samples->metrics, goal->metric);
-    guint v, p;
-    if (m < 0 || !tuning_find_row(tuning, setting, &v, &p) || expectation_subtracts_bound(goal, samples, v, p))
-        return runs;
-
-    bool is_of_share = goal_counts_misses(goal, samples);
-    g_autoptr(GArray) stored =
-        is_of_share ? goal_shares(goal, samples, (RowId){ v, p }) : samples_runs(samples, v, p, (guint)m);
-    for (guint i = 0; i < stored->len; i++) {
-        const Sample *run = &g_array_index(stored, Sample, i);
-        uint32_t number = run->replication - tuning->plan->first_replication;
-        if (number >= from && number < setting->runs)
-            g_array_append_vals(runs.own, run, 1);
-    }
-
-    int base = goal->against ? samples_find(samples->variants, goal->against) : -1;
-    if (base >= 0) {
-        runs.baseline = samples_runs(samples, (guint)base, p, (guint)m);
-        runs.baseline_exposure = samples_exposure(samples, (guint)base, p, goal->metric);
-    }
-    runs.exposure = is_of_share ? goal_share_exposure(goal, samples, (RowId){ v, p })
-                                : samples_exposure(samples, v, p, goal->metric);
-
-    if (is_interruption(goal->metric)) {
-        Expect ratio = { .metric = HEADLINE_OF_FAILURE };
-        g_auto(GoalRuns) ratios = runs_for(tuning, setting, &ratio, from);
-        Estimate delivered = goal_estimate(&ratio, &ratios, SAMPLES_CONFIDENCE);
-        runs.unseen_interruption = interruption_unseen_cost(samples, (RowId){ v, p }, delivered);
-    }
-    return runs;
-}
-
-static Expect judged_form(const Tuning *tuning, const Expect *goal)
-{
-    return goal_counts_misses(goal, tuning->samples) ? goal_as_share(goal) : *goal;
-}
-
-/* The estimate that decides a goal. */
-static Estimate estimate_of(const Tuning *tuning, const Candidate *setting, const Expect *goal, double confidence)
-{
-    g_auto(GoalRuns) runs = runs_for(tuning, setting, goal, 0);
-    Expect judged = judged_form(tuning, goal);
-    Estimate estimate = goal_estimate(&judged, &runs, confidence);
-    RowId row;
-    if (goal->against || !tuning_find_row(tuning, setting, &row.variant, &row.point))
-        return estimate;
-    return percentile_of_runs(tuning->samples, row, judged.metric, runs.own, estimate, confidence);
-}
-
 Estimate candidate_mean(const Tuning *tuning, const Candidate *setting, const char *metric)
 {
-    return estimate_of(tuning, setting, &(Expect){ .metric = (char *)metric }, SAMPLES_CONFIDENCE);
+    guint v, p;
+    if (!tuning_find_row(tuning, setting, &v, &p))
+        return (Estimate){ .value = NAN, .low = NAN, .high = NAN };
+    return samples_named(tuning->samples, v, p, metric);
+}
+
+/* The runs that decide about a setting: those of its confirmation, or else of its search. */
+typedef struct {
+    Samples *samples;
+    RowId row;
+} Evidence;
+
+/* Reads them anew if the row has others too.  Returns NULL if it has not. */
+static Samples *deciding_runs(const Tuning *tuning, const Candidate *setting, RowId row)
+{
+    bool has_others = setting->unseen || row_facts(tuning->samples, row.variant, row.point)->runs > setting->runs;
+    if (!has_others || tuning->samples->error)
+        return NULL;
+
+    uint32_t first = tuning->plan->first_replication;
+    SampleRange range = { .first = first + setting->unseen, .last = first + setting->runs - 1, .finished = true };
+    Samples *samples = samples_borrow(tuning->samples->db, NULL, range, &tuning->samples->error);
+    if (samples)
+        expectation_look_up(tuning->plan, samples);
+    return samples;
 }
 
 /* True if no value from `low` to `high` meets the goal. */
@@ -99,37 +64,49 @@ static bool excludes(const Expect *goal, double low, double high)
     return (goal->op != EXPECT_EQ && goal->op != EXPECT_WITHIN) || goal->value < low || goal->value > high;
 }
 
-static bool is_unprovable(const Tuner *tuner, const GoalJudgement *judgement)
+static bool is_unprovable(const Tuner *tuner, const Judgement *judgement)
 {
     return judgement->runs_least > tuner->most;
 }
 
-/* Turns the verdict on a goal into a state of the search, which also needs enough runs. */
-static CandidateState state_for(const Tuner *tuner, const Candidate *setting, const Expect *goal,
-                                const GoalJudgement *judgement)
+static Estimate estimate_to_drop(Evidence evidence, const Expect *goal)
 {
-    Expect judged = judged_form(tuner->tuning, goal);
+    evidence.samples->confidence = CONFIDENCE_TO_DROP;
+    Estimate wide = expectation_in_row(goal, evidence.samples, evidence.row).judged;
+    evidence.samples->confidence = SAMPLES_CONFIDENCE;
+    return wide;
+}
+
+/* Turns the verdict on a goal into a state of the search, which also needs enough runs. */
+static CandidateState state_for(const Tuner *tuner, const Candidate *setting, Evidence evidence,
+                                const Judgement *judgement)
+{
+    const RowVerdict *verdict = &judgement->verdict;
     uint32_t runs = setting->runs - setting->unseen;
-    if (!judgement->estimate.count)
+    if (verdict->lacks_end)
+        return CANDIDATE_MISSES;
+    if (!verdict->judged.count)
         return runs >= LEAST_RUNS ? CANDIDATE_MISSES : CANDIDATE_OPEN;
 
-    uint32_t enough = goal_is_exact(&judged) ? tuner->exact_runs : MIN(LEAST_RUNS, tuner->most);
-    if (judgement->verdict == GOAL_MET)
-        return runs >= enough ? CANDIDATE_MEETS : CANDIDATE_OPEN;
-    if (goal_is_exact(&judged))
-        return CANDIDATE_MISSES;
+    bool is_exact = goal_is_exact(&verdict->goal);
+    uint32_t enough = is_exact ? tuner->exact_runs : MIN(LEAST_RUNS, tuner->most);
+    if (verdict->holds && !judgement_lacks_runs(judgement)) {
+        CandidateState final = judgement->is_proven ? CANDIDATE_MEETS : CANDIDATE_UNPROVEN;
+        return runs >= enough ? final : CANDIDATE_OPEN;
+    }
 
-    Estimate wide = estimate_of(tuner->tuning, setting, goal, CONFIDENCE_TO_DROP);
-    bool equal_by_chance = wide.low == wide.high && runs < enough;
-    if (excludes(&judged, wide.low, wide.high) && !equal_by_chance)
-        return CANDIDATE_MISSES;
+    if (!verdict->holds) {
+        Estimate wide = estimate_to_drop(evidence, judgement->expect);
+        bool equal_by_chance = wide.low == wide.high && runs < enough;
+        if (is_exact || (excludes(&verdict->goal, wide.low, wide.high) && !equal_by_chance))
+            return CANDIDATE_MISSES;
+    }
 
     /* In the search, a goal that cannot be proven gets as many runs as one of exactly 100 %. */
     bool ends_early = is_unprovable(tuner, judgement) && !setting->unseen;
     if (runs < (ends_early ? tuner->exact_runs : setting->most))
         return CANDIDATE_OPEN;
-    bool mean_meets = judgement->verdict != GOAL_MISSED && judgement->runs_needed > 0;
-    return mean_meets ? CANDIDATE_UNPROVEN : CANDIDATE_CLOSE;
+    return verdict->holds && judgement->runs_needed > 0 ? CANDIDATE_UNPROVEN : CANDIDATE_CLOSE;
 }
 
 static bool is_worse(CandidateState state, CandidateState than)
@@ -139,39 +116,52 @@ static bool is_worse(CandidateState state, CandidateState than)
     return ranks[state] > ranks[than];
 }
 
-static bool is_same_for_all_seeds(const GoalRuns *runs, const Estimate *estimate)
+static bool is_same_for_all_seeds(const Samples *samples, const RowVerdict *verdict)
 {
-    bool has_random_baseline = runs->baseline && !runs->baseline_exposure.is_deterministic;
-    return runs->exposure.is_deterministic && !has_random_baseline && estimate_is_constant(estimate);
+    const Expect *goal = &verdict->goal;
+    RowId row = verdict->row;
+    int base = goal->against ? samples_find(samples->variants, goal->against) : (int)row.variant;
+    if (verdict->is_of_share || base < 0)
+        return verdict->judged.exact;
+
+    return samples_exposure(samples, row.variant, row.point, goal->metric).is_deterministic &&
+           samples_exposure(samples, (guint)base, row.point, goal->metric).is_deterministic &&
+           estimate_is_constant(&verdict->judged);
 }
 
 /* Judges `tested`, which is `goal` or its share of cases.  If this verdict is the first or the worst so far, makes it
  * that of the setting, and returns true. */
-static bool decides(const Tuner *tuner, Candidate *setting, const Expect *goal, const Expect *tested)
+static bool decides(const Tuner *tuner, Candidate *setting, Evidence evidence, const Expect *goal, const Expect *tested)
 {
-    g_auto(GoalRuns) runs = runs_for(tuner->tuning, setting, tested, setting->unseen);
-    Expect judged = judged_form(tuner->tuning, tested);
-    GoalJudgement judgement = goal_judge(&judged, &runs);
-    CandidateState state = state_for(tuner, setting, tested, &judgement);
+    Judgement judgement = goal_judge(tested, evidence.samples, evidence.row);
+    CandidateState state = state_for(tuner, setting, evidence, &judgement);
     setting->unprovable |= is_unprovable(tuner, &judgement);
-    setting->needs_bound |= goal_is_exact(&judged) && !judgement.estimate.exact;
-    setting->is_exact &= is_same_for_all_seeds(&runs, &judgement.estimate);
+    setting->needs_bound |= goal_is_exact(&judgement.verdict.goal) && !judgement.verdict.judged.exact;
+    setting->is_exact &= is_same_for_all_seeds(evidence.samples, &judgement.verdict);
+    if (judgement.doubt == DOUBT_BOUND)
+        setting->cut_goal = goal;
     if (!is_worse(state, setting->state))
         return false;
 
     setting->state = state;
     setting->goal = goal;
     setting->judgement = judgement;
+    setting->judgement.expect = goal;
+    setting->endless = judgement.verdict.lacks_end;
     setting->cases = (Estimate){ 0 };
     return true;
 }
 
-static void judge_cases(const Tuner *tuner, Candidate *setting, const Expect *goal)
+static void judge_goal(const Tuner *tuner, Candidate *setting, Evidence evidence, const Expect *goal)
 {
     const Tuning *tuning = tuner->tuning;
+    (void)decides(tuner, setting, evidence, goal, goal);
+
     const char *share = expectation_share(goal, tuning->plan, tuning->samples, setting->variant, setting->point);
-    Expect enough = { .metric = (char *)share, .op = EXPECT_GE, .value = expectation_cases(goal->metric) };
-    if (share && decides(tuner, setting, goal, &enough))
+    Expect enough = { .metric = (char *)g_intern_string(share),
+                      .op = EXPECT_GE,
+                      .value = expectation_cases(goal->metric) };
+    if (share && decides(tuner, setting, evidence, goal, &enough))
         setting->cases = candidate_mean(tuning, setting, share);
 }
 
@@ -185,14 +175,6 @@ const SweepValue *tuning_key_value(const Tuning *tuning, const Candidate *settin
     const SweepKey *key = tuning_key(tuning);
     int point = samples_find(tuning->samples->points, tuning->plan->points[setting->point].json);
     return &key->values[key->places[point]];
-}
-
-static bool lacks_end(const Tuning *tuning, const Candidate *setting, const Expect *goal)
-{
-    RowId row;
-    uint32_t first = tuning->plan->first_replication;
-    return expectation_needs_end(goal) && tuning_find_row(tuning, setting, &row.variant, &row.point) &&
-           unended_occurs(unended_of_runs(tuning->samples, row, goal->metric, first, setting->runs));
 }
 
 static Estimate cost_of(const Tuning *tuning, const Candidate *setting)
@@ -213,9 +195,8 @@ static void judge_cost(const Tuning *tuning, Candidate *setting)
     if (tuning->of_key || isnan(setting->cost.value) || !tuning_find_row(tuning, setting, &v, &p))
         return;
 
-    Expect cost = { .metric = (char *)tuning->metric, .pooled = measure_is_pooled(tuning->metric) };
     JudgedCell cell = cell_beside_goal(tuning->samples, v, p, tuning->metric);
-    setting->cost = estimate_of(tuning, setting, &cost, SAMPLES_CONFIDENCE);
+    setting->cost = samples_reported(tuning->samples, v, p, tuning->metric);
     setting->cost.cut = cell.estimate.cut;
     setting->cost_is_bound = cell_flaw(cell, tuning->metric, FOR_COST) != FLAW_NONE;
 }
@@ -235,12 +216,15 @@ static bool accepts_overload(const Plan *plan, const Candidate *setting)
 
 bool candidate_falls_behind(const Tuning *tuning, const Candidate *setting)
 {
-    Expect nodes = { .metric = "overloaded_nodes" };
-    g_auto(GoalRuns) runs = runs_for(tuning, setting, &nodes, 0);
-    guint overloaded = 0;
-    for (guint i = 0; i < runs.own->len; i++)
-        overloaded += g_array_index(runs.own, Sample, i).value > 0;
-    return !metric_is_added(nodes.metric) && overload_is_usual(overloaded, setting->runs);
+    const char *metric = "overloaded_nodes";
+    RowId row;
+    guint count = 0, overloaded = 0;
+    bool has_row = tuning_find_row(tuning, setting, &row.variant, &row.point);
+    const Sample *runs = has_row ? samples_of_named(tuning->samples, row, metric, &count) : NULL;
+
+    for (guint i = 0; i < count; i++)
+        overloaded += runs[i].value > 0;
+    return !metric_is_added(metric) && overload_is_usual(overloaded, MAX(count, setting->runs));
 }
 
 bool candidate_may_meet(const Candidate *setting)
@@ -249,105 +233,71 @@ bool candidate_may_meet(const Candidate *setting)
            setting->state == CANDIDATE_UNPROVEN;
 }
 
-static void judge_load(const Tuning *tuning, Candidate *setting)
+static void judge_load(const Tuning *tuning, Candidate *setting, RowId row)
 {
-    const Plan *plan = tuning->plan;
-    guint v, p;
-    setting->overloaded = tuning_find_row(tuning, setting, &v, &p) &&
-                          overload_of_runs(tuning->samples, v, p, plan->first_replication, setting->runs);
-    if (!setting->overloaded || accepts_overload(plan, setting))
+    setting->overloaded = overload_of_row(tuning->samples, row.variant, row.point);
+    if (!setting->overloaded || accepts_overload(tuning->plan, setting))
         return;
 
     if (candidate_falls_behind(tuning, setting) || (candidate_may_meet(setting) && !tuning->allows_overload))
         setting->state = CANDIDATE_OVERLOADED;
 }
 
-static bool lacks_crashes(const Tuning *tuning, const Candidate *setting)
+/* A difference is no lower bound if the value that it subtracts is one. */
+static bool is_lower_bound(const Samples *samples, RowId row, const Expect *goal)
 {
-    guint v, p;
-    return setting->state == CANDIDATE_UNPROVEN && tuning_find_row(tuning, setting, &v, &p) &&
-           validity_lacks_crashes(tuning->samples, v, p);
+    if (!cell_beside_goal(samples, row.variant, row.point, goal->metric).estimate.cut)
+        return false;
+
+    int against = goal->against ? samples_find(samples->variants, goal->against) : -1;
+    return against < 0 || !cell_beside_goal(samples, (guint)against, row.point, goal->metric).estimate.cut;
 }
 
-static const char *absence_of_goal(const Tuning *tuning, const Candidate *setting)
+/* Sets the values of a setting for the goal that decides, from all its runs. */
+static void describe_goal(const Samples *samples, Candidate *setting, RowId row)
 {
-    guint v, p;
-    if (!tuning_find_row(tuning, setting, &v, &p) || !setting->goal || setting->value.count)
-        return NULL;
+    RowVerdict verdict = expectation_in_row(setting->goal, samples, row);
+    setting->value = setting->endless ? (Estimate){ .value = NAN, .low = NAN, .high = NAN } : verdict.observed;
+    setting->value.cut = is_lower_bound(samples, row, setting->goal);
+    setting->in_time = verdict.is_of_share && !setting->endless ? verdict.judged : (Estimate){ 0 };
 
     const char *metric = setting->goal->metric;
     if (metric_is_delivery_latency(measure_find(metric)))
         metric = metric_cases(measure_find(metric))->share;
-    return absence_reason(tuning->samples, v, p, metric);
-}
-
-static bool limits_lower_bound(const Tuning *tuning, const Candidate *setting, const Expect *goal)
-{
-    guint v, p;
-    return tuning_find_row(tuning, setting, &v, &p) && expectation_rests_on_bound(goal, tuning->samples, v, p);
-}
-
-/* A difference is no lower bound if the value that it subtracts is one. */
-static bool is_lower_bound(const Tuning *tuning, const Candidate *setting, const Expect *goal)
-{
-    guint v, p;
-    if (!tuning_find_row(tuning, setting, &v, &p) ||
-        !cell_beside_goal(tuning->samples, v, p, goal->metric).estimate.cut)
-        return false;
-
-    int against = goal->against ? samples_find(tuning->samples->variants, goal->against) : -1;
-    return against < 0 || !cell_beside_goal(tuning->samples, (guint)against, p, goal->metric).estimate.cut;
+    setting->absence = setting->value.count ? NULL : absence_reason(samples, row.variant, row.point, metric);
 }
 
 void candidate_judge(const Tuner *tuner, Candidate *setting)
 {
-    const Plan *plan = tuner->tuning->plan;
-    judge_cost(tuner->tuning, setting);
+    const Tuning *tuning = tuner->tuning;
+    const Plan *plan = tuning->plan;
+    judge_cost(tuning, setting);
     setting->state = CANDIDATE_WITHOUT_GOAL;
     setting->unprovable = false;
     setting->needs_bound = false;
     setting->is_exact = true;
     setting->cut_goal = NULL;
-    setting->in_time = (Estimate){ 0 };
 
-    for (guint i = 0; i < plan->expects->len && setting->state != CANDIDATE_MISSES; i++) {
-        const Expect *goal = plan->expects->pdata[i];
-        if (!expectation_applies(goal, plan, setting->variant, setting->point))
-            continue;
+    RowId row;
+    if (!tuning_find_row(tuning, setting, &row.variant, &row.point))
+        return;
 
-        setting->endless = lacks_end(tuner->tuning, setting, goal);
-        if (setting->endless) {
-            setting->state = CANDIDATE_MISSES;
-            setting->goal = goal;
-            setting->cases = (Estimate){ 0 };
-            break;
-        }
-        (void)decides(tuner, setting, goal, goal);
-        judge_cases(tuner, setting, goal);
-        if (limits_lower_bound(tuner->tuning, setting, goal))
-            setting->cut_goal = goal;
-    }
+    g_autoptr(Samples) own = deciding_runs(tuning, setting, row);
+    Evidence evidence = { own ? own : tuning->samples, row };
+    if (!samples_find_row(evidence.samples, plan->variants[setting->variant], plan->points[setting->point].json,
+                          &evidence.row))
+        return;
+
+    for (guint i = 0; i < plan->expects->len && setting->state != CANDIDATE_MISSES; i++)
+        if (expectation_applies(plan->expects->pdata[i], plan, setting->variant, setting->point))
+            judge_goal(tuner, setting, evidence, plan->expects->pdata[i]);
 
     if (setting->state == CANDIDATE_OPEN && setting->runs - setting->unseen >= setting->most)
         setting->state = CANDIDATE_CLOSE;
-    judge_load(tuner->tuning, setting);
+    judge_load(tuning, setting, row);
 
-    setting->few_crashes = lacks_crashes(tuner->tuning, setting);
-    if (setting->state == CANDIDATE_MEETS && setting->cut_goal) {
-        setting->state = CANDIDATE_UNPROVEN;
-        setting->goal = setting->cut_goal;
-        setting->cases = (Estimate){ 0 };
-    }
-
-    if (setting->endless)
-        setting->value = (Estimate){ .value = NAN, .low = NAN, .high = NAN };
-    else if (setting->goal)
-        setting->value = estimate_of(tuner->tuning, setting, setting->goal, SAMPLES_CONFIDENCE);
-
-    if (!setting->endless && setting->goal && goal_counts_misses(setting->goal, tuner->tuning->samples)) {
-        setting->in_time = setting->value;
-        setting->value = candidate_mean(tuner->tuning, setting, setting->goal->metric);
-    }
-    setting->value.cut = setting->goal && is_lower_bound(tuner->tuning, setting, setting->goal);
-    setting->absence = absence_of_goal(tuner->tuning, setting);
+    setting->few_crashes = setting->state == CANDIDATE_UNPROVEN && judgement_lacks_runs(&setting->judgement) &&
+                           validity_lacks_crashes(tuning->samples, row.variant, row.point);
+    if (setting->goal)
+        describe_goal(tuning->samples, setting, row);
 }

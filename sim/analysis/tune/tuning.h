@@ -20,7 +20,7 @@ enum { CONFIRMING_RUNS = 400, CONFIRMING_MILLION_EVENTS = 200 };
 
 typedef enum {
     CANDIDATE_OPEN,  /* needs more runs, or is too expensive to be worth them */
-    CANDIDATE_MEETS, /* the whole interval meets each goal */
+    CANDIDATE_MEETS, /* its runs prove each goal */
     CANDIDATE_MISSES,
     CANDIDATE_CLOSE,        /* too close to a goal to decide within replications-max */
     CANDIDATE_WITHOUT_GOAL, /* no [expect] section applies to it */
@@ -31,27 +31,27 @@ typedef enum {
 typedef struct {
     uint32_t variant, point;
     CandidateState state;
-    uint32_t runs;           /* its replications 0 to runs - 1 are judged, counted from first-replication */
-    uint32_t unseen;         /* the replications from this one on confirm it; 0: it is not being confirmed */
-    uint32_t most;           /* the largest number of runs for its search, or for its confirmation */
-    bool has_budget;         /* the budget of events has lowered that number */
-    bool is_exact;           /* every seed gives the same values for its goals, so it needs no confirmation */
-    Estimate cost;           /* as `run` shows it: a cost per delivery is pooled */
-    Estimate mean_cost;      /* the mean over the runs */
-    bool cost_is_bound;      /* it has a flaw FOR_COST */
-    const Expect *goal;      /* the goal that it misses; else one that is undecided; else its first; may be NULL */
-    Estimate value;          /* its value for that goal, in all its runs */
-    Estimate in_time;        /* the share in time, if `goal` limits a percentile; else its count is 0 */
-    Estimate cases;          /* the share of the cases that the metric of `goal` counts, if that is what decides;
+    uint32_t runs;          /* its replications 0 to runs - 1 are judged, counted from first-replication */
+    uint32_t unseen;        /* the replications from this one on confirm it; 0: it is not being confirmed */
+    uint32_t most;          /* the largest number of runs for its search, or for its confirmation */
+    bool has_budget;        /* the budget of events has lowered that number */
+    bool is_exact;          /* every seed gives the same values for its goals, so it needs no confirmation */
+    Estimate cost;          /* as `run` shows it: a cost per delivery is pooled */
+    Estimate mean_cost;     /* the mean over the runs */
+    bool cost_is_bound;     /* it has a flaw FOR_COST */
+    const Expect *goal;     /* the goal that it misses; else one that is undecided; else its first; may be NULL */
+    Estimate value;         /* its value for that goal, in all its runs */
+    Estimate in_time;       /* the share in time, if `goal` limits a percentile; else its count is 0 */
+    Estimate cases;         /* the share of the cases that the metric of `goal` counts, if that is what decides;
                                  * else its count is 0 */
-    GoalJudgement judgement; /* of `goal` or `cases`, in the runs that decide */
-    bool unprovable;         /* not even replications-max runs without a miss could prove one of its goals */
-    bool overloaded;         /* by the rule of report/judge/overload.h, whatever its state */
-    bool endless;            /* it misses `goal`, because the period that it limits does not end in a run */
-    bool few_crashes;        /* it is not proven, because too few runs have sampled a crash */
-    const char *absence;     /* why no run has a delivery to count (report/stored/absence.h); else NULL */
-    bool needs_bound;        /* it has a goal of exactly 0 or 100 % whose value may depend on chance */
-    const Expect *cut_goal;  /* an upper limit whose metric is only a lower bound; else NULL */
+    Judgement judgement;    /* of `goal` or `cases`, in the runs that decide */
+    bool unprovable;        /* not even replications-max runs without a miss could prove one of its goals */
+    bool overloaded;        /* by the rule of report/judge/overload.h, whatever its state */
+    bool endless;           /* it misses `goal`, because the period that it limits does not end in a run */
+    bool few_crashes;       /* it is not proven, because too few runs have sampled a crash */
+    const char *absence;    /* why no run has a delivery to count (report/stored/absence.h); else NULL */
+    bool needs_bound;       /* it has a goal of exactly 0 or 100 % whose value may depend on chance */
+    const Expect *cut_goal; /* an upper limit whose metric is only a lower bound; else NULL */
 } Candidate;
 
 typedef struct {

@@ -6,7 +6,7 @@
 #include "analysis/cells.h"
 #include "core/metric_text.h"
 #include "experiment/store.h"
-#include "report/interval/validity.h"
+#include "report/stored/validity.h"
 #include "report/judge/flaw.h"
 #include "report/judge/expectation.h"
 #include "report/format/json.h"
@@ -101,7 +101,7 @@ static void add_open_cost(GString *text, const Tuning *tuning)
 /* True if a setting is not proven, and more runs would not help. */
 static bool rests_on_bound(const Candidate *setting)
 {
-    return setting->state == CANDIDATE_UNPROVEN && setting->judgement.verdict == GOAL_MET;
+    return setting->state == CANDIDATE_UNPROVEN && !judgement_lacks_runs(&setting->judgement);
 }
 
 static void add_unproven(GString *text, const Tuning *tuning)
@@ -112,17 +112,11 @@ static void add_unproven(GString *text, const Tuning *tuning)
         g_string_append_printf(text, "  %s is cheaper, and its mean is good enough.", name);
     }
 
-    if (rests_on_bound(unproven)) {
-        g_autofree char *doubt = goal_bound_text(unproven->cut_goal);
-        g_string_append_printf(text, "  %s", doubt);
-        return;
-    }
-
     g_autofree char *doubt = goal_unproven_text(&unproven->judgement);
     g_string_append_printf(text, "  %s", doubt);
 
     /* Otherwise the next sentence, or the note on the budget, has the remedy. */
-    if (!count_in(tuning, CANDIDATE_CLOSE, tuning->best) && !unproven->has_budget)
+    if (!rests_on_bound(unproven) && !count_in(tuning, CANDIDATE_CLOSE, tuning->best) && !unproven->has_budget)
         g_string_append(text, "  A proof needs a larger replications-max.");
 }
 

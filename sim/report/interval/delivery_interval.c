@@ -7,7 +7,6 @@
 
 #include "core/declared.h"
 #include "report/format/measure.h"
-#include "report/interval/forwarding.h"
 
 bool is_delivery_ratio(const char *metric)
 {

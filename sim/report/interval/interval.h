@@ -25,20 +25,23 @@
  * A run records how many nodes one failure can cost: a relay, a domain or a site (world/observe/risk.c).  Other shares,
  * such as that of the calls, have no such record.  Their event is a whole run if a failure may hit a relay.
  *
- * Most of this directory finds c.  It reads only the scenario and stored values, so it also serves earlier results.
+ * This directory takes only numbers.  report/exposure/ finds c, from the scenario and the stored values, so it also serves
+ * earlier results.
  *
- *     limits.c                  Did the runs come near a deadline, a hop limit, a capacity or their end?
- *     chance.c                  What does the scenario draw at random, and which hazards can a draw meet?
- *     forwarding.c              Can the random choices of the protocol stop a publication beside its source?
- *     risks.c                   How frequent and how costly are the rare failures?
- *     exposure.c                Collects these answers in an Exposure.
- *     delivery_interval.c       Turns the Exposure into c, and computes the interval.
- *     interruption_interval.c   Widens the interval of the interruption to match.
- *     validity.c                Keeps the Exposure of each row of stored results, and finds rows with too few runs.
+ *     exposure/limits.c                Did the runs come near a deadline, a hop limit, a capacity or their end?
+ *     exposure/chance.c                What does the scenario draw at random, and which hazards can a draw meet?
+ *     exposure/forwarding.c            Can the random choices of the protocol stop a publication beside its source?
+ *     interval/risks.c                 How frequent and how costly are the rare failures?
+ *     exposure/exposure.c              Collects these answers in an Exposure.
+ *     interval/delivery_interval.c     Turns the Exposure into c, and computes the interval.
+ *     stored/interruption_interval.c   Widens the interval of the interruption to match.
+ *     stored/validity.c                Keeps the Exposure of each row, and finds rows with too few runs.
  *
  * docs/details/statistics.md lists the sizes of the unseen event, and the cases in which the interval is too narrow. */
 #pragma once
 #include "report/interval/risks.h"
+
+#define RARELY_STOPPED 1e-4 /* a smaller share of publications that stop beside their source is ignored */
 
 /* The random choices with which a node passes a publication on; the later ones are more fragile. */
 typedef enum {

@@ -39,6 +39,7 @@ typedef struct {
     uint32_t bucket;
     double before, count;
     double least, most;
+    bool is_known; /* some run has stored the single time of this bucket */
 } TimeBin;
 
 struct PooledTimes {
@@ -160,7 +161,7 @@ static void add_bins(PooledTimes *pool)
     }
 
     for (uint32_t bucket = first; bucket < end; bucket++) {
-        TimeBin bin = { bucket, pool->count, (double)counts[bucket - first], NAN, NAN };
+        TimeBin bin = { bucket, pool->count, (double)counts[bucket - first], NAN, NAN, false };
         if (bin.count > 0)
             g_array_append_val(pool->bins, bin);
         pool->count += bin.count;
@@ -224,19 +225,23 @@ static double roundest_time(double least, double most)
     return (double)(last - last % step) / SIM_MS;
 }
 
-static void set_range(const PooledTimes *pool, guint index, double deadline)
+static void set_range(const PooledTimes *pool, guint index, double longest)
 {
     TimeBin *bin = bin_at(pool, index);
     bool is_single = holds_single_time(pool, index);
-    if (!is_single || isnan(bin->least)) {
+    if (is_single && isnan(bin->least) && bucket_of(longest) == bin->bucket)
+        bin->least = bin->most = longest;
+
+    bin->is_known = is_single && !isnan(bin->least);
+    if (!bin->is_known) {
         bin->least = (double)histogram_lower_limit(bin->bucket) / SIM_MS;
-        bin->most = CLAMP(deadline, bin->least, (double)(histogram_lower_limit(bin->bucket + 1) - 1) / SIM_MS);
+        bin->most = CLAMP(longest, bin->least, (double)(histogram_lower_limit(bin->bucket + 1) - 1) / SIM_MS);
     }
     if (is_single)
         bin->least = bin->most = roundest_time(bin->least, bin->most);
 }
 
-PooledTimes *pooled_times_new(const RunTimes *const *runs, guint count, double deadline)
+PooledTimes *pooled_times_new(const RunTimes *const *runs, guint count, double longest)
 {
     PooledTimes *pool = g_new0(PooledTimes, 1);
     pool->runs = g_memdup2(runs, count * sizeof(const RunTimes *));
@@ -246,7 +251,7 @@ PooledTimes *pooled_times_new(const RunTimes *const *runs, guint count, double d
     add_bins(pool);
     add_known_times(pool);
     for (guint i = 0; i < pool->bins->len; i++)
-        set_range(pool, i, deadline);
+        set_range(pool, i, longest);
     return pool;
 }
 
@@ -304,6 +309,16 @@ static BucketPart reach_of(const PooledTimes *pool, double limit)
 double pooled_times_within(const PooledTimes *pool, const RunTimes *run, double limit)
 {
     return count_within(run, reach_of(pool, limit));
+}
+
+void pooled_times_doubt(const PooledTimes *pool, double limit, double *fewer, double *more)
+{
+    BucketPart reach = reach_of(pool, limit);
+    const TimeBin *bin = find_bin(pool, reach.bucket);
+    bool is_sure = !bin || bin->is_known || (bin->least < bin->most ? limit >= bin->most : limit == bin->most);
+
+    *fewer = is_sure ? 0 : reach.part * bin->count;
+    *more = is_sure ? 0 : bin->count - *fewer;
 }
 
 /* ---- intervals ---- */

@@ -31,8 +31,8 @@ double run_times_up_to_bucket(const RunTimes *run, double limit);
 
 typedef struct PooledTimes PooledTimes;
 
-/* Copies the array of `runs`, which may contain NULL.  No time is above `deadline`. */
-PooledTimes *pooled_times_new(const RunTimes *const *runs, guint count, double deadline);
+/* Copies the array of `runs`, which may contain NULL.  No time is above `longest`. */
+PooledTimes *pooled_times_new(const RunTimes *const *runs, guint count, double longest);
 void pooled_times_free(PooledTimes *pool);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC(PooledTimes, pooled_times_free)
 
@@ -45,6 +45,10 @@ double pooled_times_quantile(const PooledTimes *pool, double level);
 
 /* The number of the arrivals of one of the runs that take at most `limit`. */
 double pooled_times_within(const PooledTimes *pool, const RunTimes *run, double limit);
+
+/* By how many that number, for all runs together, may be too high or too low, because the times in the bucket of `limit`
+ * are a guess.  A guess that equals the limit is trusted. */
+void pooled_times_doubt(const PooledTimes *pool, double limit, double *fewer, double *more);
 
 /* `estimate` is the mean of the runs' own percentiles.  Gives it the value and the interval of the pooled one. */
 void pooled_times_estimate(const PooledTimes *pool, double level, double confidence, Estimate *estimate);

@@ -57,17 +57,6 @@ double expected_without_departures(const Samples *samples, RowId row, const char
     return fmin(run->denominator, run->numerator + other_misses_in(samples, row, run->replication));
 }
 
-double run_share_without_departures(const RunResult *result, const char *share)
-{
-    const MetricRow *own = result_metric_row(result, share), *whole = result_metric_row(result, WHOLE);
-    const MetricRow *departed = result_metric_row(result, DEPARTED);
-    if (!own || !whole || !departed || !(departed->value > 0) || !applies_to(share))
-        return own ? own->value : NAN;
-
-    double other_misses = whole->denominator - whole->numerator - departed->value;
-    return ratio_without_departures(own->value, own->numerator, other_misses);
-}
-
 /* Any protocol can have a copy in flight while a node restarts, but that copy is about as fast as the others.  The
  * runs decide, because a protocol need not declare that it catches up. */
 bool row_serves_restarted_nodes(const Samples *samples, guint variant, guint point)

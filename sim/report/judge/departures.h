@@ -5,16 +5,12 @@
  * misses of the run are assumed to lie within it. */
 #pragma once
 #include "report/stored/row_pair.h"
-#include "world/result.h"
 
 /* Returns the mean of the metric `share` in a row.  If it is a delivery ratio, leaves out the misses by departure. */
 double share_without_departures(const Samples *samples, guint variant, guint point, guint share);
 
 /* The denominator of `run`, which is a value of `share` in the row, without these misses. */
 double expected_without_departures(const Samples *samples, RowId row, const char *share, const Sample *run);
-
-/* The share for one run that is not stored; NaN if it lacks this metric. */
-double run_share_without_departures(const RunResult *result, const char *share);
 
 /* True if restarted members get publications that have long passed the others, which raises the latency. */
 bool row_serves_restarted_nodes(const Samples *samples, guint variant, guint point);

@@ -34,6 +34,7 @@ typedef struct {
     RowId row;
     Estimate observed;
     bool holds;
+    bool lacks_end; /* it fails whatever its value, because the period that it limits has not ended */
 
     /* What decides: the goal and `observed`, or else the share in time (time_goal.h). */
     bool is_of_share;
@@ -63,8 +64,8 @@ GPtrArray *expectation_notes(const Plan *plan, const Samples *samples, const GAr
  * it. */
 char *expectation_stream_note(const Plan *plan, const Samples *samples);
 
-/* True if the goal sets an upper limit, which a period without an end exceeds (time_lacks_end()). */
-bool expectation_needs_end(const Expect *expect);
+/* True if the goal is an upper limit on a maximum.  Then it judges the maximum of all runs. */
+bool expectation_limits_maximum(const Expect *expect);
 
 /* Says why a verdict fails although its value may meet the limit, such as "4 of 10 runs never recover".  Returns NULL if
  * that is not the reason.  Free the text. */
@@ -74,9 +75,6 @@ char *expectation_unended_text(const Samples *samples, const Verdict *verdict);
 bool expectation_rests_on_bound(const Expect *expect, const Samples *samples, guint variant, guint point);
 
 #define ONLY_LOWER_BOUND "is only a lower bound, because the measurement ended first"
-
-/* The same for a difference of times.  Such a goal has no value, whereas one on costs keeps the verdict that releases gave it. */
-bool expectation_subtracts_bound(const Expect *expect, const Samples *samples, guint variant, guint point);
 
 /* True if the expectation judges the mean of a cost, which can differ from the pooled value in the tables. */
 bool expectation_has_mean_cost(const Expect *expect, const Samples *samples);

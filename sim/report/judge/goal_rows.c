@@ -39,11 +39,12 @@ bool goal_omits_publications(const Expect *goal, const Samples *samples, RowId r
 static GoalRow judge_goal(const Plan *plan, guint index, const Samples *samples, RowId row)
 {
     const Expect *goal = plan->expects->pdata[index];
-    RowVerdict verdict = expectation_in_row(goal, samples, row);
+    Judgement judgement = goal_judge(goal, samples, row);
+    RowVerdict verdict = judgement.verdict;
     if (isnan(verdict.observed.value))
         return (GoalRow){ OUTCOME_NO_VALUE, true, index, NAN, false };
 
-    bool is_proven = proof_in_row(goal, samples, &verdict);
+    bool is_proven = judgement.is_proven;
     if (!verdict.holds) {
         bool is_within_limit = expectation_holds(&verdict.goal, verdict.judged.value);
         return (GoalRow){ is_within_limit ? OUTCOME_UNENDED : OUTCOME_MISSED, is_proven, index, NAN, false };

@@ -217,15 +217,27 @@ static Decision change_after(const InTime *in_time, RowPair rows, Lead lead, Sim
     };
 }
 
-/* True if the rival is a point ahead in a column, if only through the rounding of the cells. */
-static bool favors_rival(const InTime *in_time, const ShareTest *column, Winner winner)
+/* How far the rival is ahead in the cells of a column. */
+static double printed_lag(const InTime *in_time, const ShareTest *column, Winner winner)
 {
     RowPair rows = column->finding.rows;
     Scale percent = measure_scale(in_time->ratio, 0);
     double printed = value_as_printed(in_time_share(in_time, rows.other, column->time), percent) -
                      value_as_printed(in_time_share(in_time, rows.base, column->time), percent);
-    double sign = winner == WINNER_BASE ? 1 : -1;
-    return fmax(sign * printed, sign * column->finding.paired.difference.value) >= NOTABLE_LEAD;
+    return winner == WINNER_BASE ? printed : -printed;
+}
+
+/* True if the rival is a point ahead in a column, if only through the rounding of the cells.  Unless another column
+ * shows the winner's lead, less is enough. */
+static bool favors_rival(const InTime *in_time, const GArray *columns, const ShareTest *column, Winner winner)
+{
+    bool shows_lead = false;
+    for (guint i = 0; i < columns->len; i++)
+        shows_lead |= printed_lag(in_time, &g_array_index(columns, ShareTest, i), winner) < 0;
+
+    double printed = printed_lag(in_time, column, winner), sign = winner == WINNER_BASE ? 1 : -1;
+    return fmax(printed, sign * column->finding.paired.difference.value) >= NOTABLE_LEAD ||
+           (printed > 0 && !shows_lead);
 }
 
 /* One row has all leads, from `first` to `last`.  Its name stands alone only if no column favors its rival. */
@@ -236,7 +248,7 @@ static Decision decide_sole_leader(const InTime *in_time, RowPair rows, Lead fir
     SimTime last_doubt = 0;
     for (guint i = 0; i < columns->len; i++) {
         const ShareTest *column = &g_array_index(columns, ShareTest, i);
-        if (favors_rival(in_time, column, winner)) {
+        if (favors_rival(in_time, columns, column, winner)) {
             first_doubt = earlier(first_doubt, column->time);
             last_doubt = column->time;
         }

@@ -5,7 +5,7 @@
 
 #include "experiment/affordable.h"
 #include "report/format/layout.h"
-#include "report/interval/validity.h"
+#include "report/stored/validity.h"
 #include "report/stored/headline.h"
 #include "report/stored/settings.h"
 

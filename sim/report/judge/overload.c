@@ -83,7 +83,7 @@ static const GArray *telling_metrics(const Samples *samples)
     return metrics;
 }
 
-static RunCounts count_runs(const Samples *samples, guint variant, guint point, uint32_t first, uint32_t count)
+static RunCounts count_runs(const Samples *samples, guint variant, guint point)
 {
     /* Sets of replications.  A run whose load was not checked is in neither. */
     g_autoptr(GHashTable) checked = g_hash_table_new(NULL, NULL);
@@ -97,8 +97,6 @@ static RunCounts count_runs(const Samples *samples, guint variant, guint point, 
         guint runs;
         const Sample *list = samples_of(samples, variant, point, m, &runs);
         for (guint i = 0; i < runs; i++) {
-            if (list[i].replication < first || list[i].replication - first >= count)
-                continue;
             g_hash_table_add(checked, GUINT_TO_POINTER(list[i].replication));
             if (list[i].value > limit)
                 g_hash_table_add(overloaded, GUINT_TO_POINTER(list[i].replication));
@@ -114,16 +112,11 @@ static RunCounts count_runs(const Samples *samples, guint variant, guint point, 
 
 guint overload_run_count(const Samples *samples, guint variant, guint point)
 {
-    return count_runs(samples, variant, point, 0, UINT32_MAX).overloaded;
-}
-
-bool overload_of_runs(const Samples *samples, guint variant, guint point, uint32_t first, uint32_t count)
-{
-    RunCounts runs = count_runs(samples, variant, point, first, count);
-    return overload_is_usual(runs.overloaded, runs.checked);
+    return count_runs(samples, variant, point).overloaded;
 }
 
 bool overload_of_row(const Samples *samples, guint variant, guint point)
 {
-    return overload_of_runs(samples, variant, point, 0, UINT32_MAX);
+    RunCounts runs = count_runs(samples, variant, point);
+    return overload_is_usual(runs.overloaded, runs.checked);
 }

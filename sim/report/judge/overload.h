@@ -25,6 +25,3 @@ bool overload_of_row(const Samples *samples, guint variant, guint point);
 
 /* The number of overloaded runs of a row. */
 guint overload_run_count(const Samples *samples, guint variant, guint point);
-
-/* Like overload_of_row(), for `count` replications from `first` on. */
-bool overload_of_runs(const Samples *samples, guint variant, guint point, uint32_t first, uint32_t count);

@@ -6,7 +6,7 @@
 #include "core/error.h"
 #include "core/metric_text.h"
 #include "report/format/layout.h"
-#include "report/interval/validity.h"
+#include "report/stored/validity.h"
 #include "report/judge/causes.h"
 #include "report/judge/comparison.h"
 #include "report/judge/more_runs.h"
@@ -45,40 +45,21 @@ static double lowest_possible(const Expect *goal, const Estimate *estimate)
     return estimate->low < 0 && !may_be_negative ? 0 : estimate->low;
 }
 
-bool goal_interval_meets(const Expect *goal, const Estimate *estimate)
+/* True if all values of the confidence interval meet the goal, except negative ones that the metric cannot have. */
+static bool goal_interval_meets(const Expect *goal, const Estimate *estimate)
 {
     double low = lowest_possible(goal, estimate);
     bool straddles = goal->op == EXPECT_NE && low <= goal->value && goal->value <= estimate->high;
     return expectation_holds(goal, low) && expectation_holds(goal, estimate->high) && !straddles;
 }
 
-bool goal_is_proven(const Expect *goal, const Estimate *estimate, bool is_deterministic)
+/* For a goal that the mean meets.  `is_deterministic`: the runs draw nothing. */
+static bool chance_is_excluded(const Expect *goal, const Estimate *estimate, bool is_deterministic)
 {
-    if (!expectation_holds(goal, estimate->value))
-        return false;
     if (estimate->count < 2)
-        return estimate->exact || (is_deterministic && !goal->against);
+        return estimate->exact || is_deterministic;
     return goal_is_exact(goal) || goal_interval_meets(goal, estimate);
 }
-
-/* ---- stored results ---- */
-
-/* Why a row meets an expectation without proving it.  The note prefers the later reasons. */
-typedef enum {
-    DOUBT_NONE,
-    DOUBT_SLOW_RUN,
-    DOUBT_CHANCE,
-    DOUBT_MOVE,
-    DOUBT_EQUAL_PAIRS,
-    DOUBT_PENDING,
-    DOUBT_BOUND
-} DoubtKind;
-
-typedef struct {
-    DoubtKind kind;
-    RowVerdict verdict;
-    double runs_needed; /* to prove a minimum share of trials, or for DOUBT_SLOW_RUN; else 0 */
-} Doubt;
 
 static bool is_deterministic(const Expect *expect, const Samples *samples, RowId row)
 {
@@ -87,7 +68,7 @@ static bool is_deterministic(const Expect *expect, const Samples *samples, RowId
 }
 
 /* A difference holds only with its whole interval.  But that of equal differences has no width, however few they are. */
-static DoubtKind doubt_of_difference(const Expect *expect, const Samples *samples, RowId row)
+static Doubt doubt_of_difference(const Expect *expect, const Samples *samples, RowId row)
 {
     RowPair rows = { row, { (guint)samples_find(samples->variants, expect->against), row.point } };
     if (comparison_may_lack_move(samples, rows, expect->metric))
@@ -115,7 +96,14 @@ static double runs_for_time(const Expect *expect, const Samples *samples, RowId 
     return validity_runs_for_time(samples, row.variant, row.point, expect->metric, limit);
 }
 
-static DoubtKind doubt_kind(const Expect *expect, const Samples *samples, const RowVerdict *verdict)
+/* No interval shows that a goal of 100 % is in danger, but the table `risk` can. */
+static double runs_for_rare_failure(const Expect *expect, const Samples *samples, RowId row)
+{
+    bool asks_for_all = goal_is_exact(expect) && is_delivery_ratio(expect->metric) && expect->value == 1;
+    return asks_for_all ? validity_of(samples, row.variant, row.point)->runs_needed : 0;
+}
+
+static Doubt doubt_of(const Expect *expect, const Samples *samples, const RowVerdict *verdict)
 {
     RowId row = verdict->row;
     if (expectation_rests_on_bound(expect, samples, row.variant, row.point))
@@ -124,20 +112,20 @@ static DoubtKind doubt_kind(const Expect *expect, const Samples *samples, const 
         return doubt_of_difference(expect, samples, row);
 
     bool needs_proof = expect->op != EXPECT_EQ;
-    bool is_proven = goal_is_proven(&verdict->goal, &verdict->judged, is_deterministic(expect, samples, row));
-    if (needs_proof && !is_proven)
+    if (needs_proof && !chance_is_excluded(&verdict->goal, &verdict->judged, is_deterministic(expect, samples, row)))
         return DOUBT_CHANCE;
+    if (runs_for_rare_failure(expect, samples, row) > 0)
+        return DOUBT_RARE_FAILURE;
     return runs_for_time(expect, samples, row) > 0 ? DOUBT_SLOW_RUN : DOUBT_NONE;
 }
 
-bool proof_in_row(const Expect *limit, const Samples *samples, const RowVerdict *verdict)
+static bool miss_is_proven(const Expect *limit, const Samples *samples, const RowVerdict *verdict)
 {
     static const int opposites[] = {
         [EXPECT_LT] = EXPECT_GE, [EXPECT_LE] = EXPECT_GT, [EXPECT_GT] = EXPECT_LE, [EXPECT_GE] = EXPECT_LT
     };
-    g_assert(limit->op >= EXPECT_LT && limit->op <= EXPECT_GE && !limit->against);
-    if (verdict->holds)
-        return doubt_kind(limit, samples, verdict) == DOUBT_NONE;
+    if (limit->op < EXPECT_LT || limit->op > EXPECT_GE || limit->against)
+        return false;
 
     const Expect *goal = &verdict->goal;
     Expect miss = *goal;
@@ -150,9 +138,78 @@ bool proof_in_row(const Expect *limit, const Samples *samples, const RowVerdict 
         return observed->exact || is_deterministic(limit, samples, row);
 
     /* One run with a miss refutes an exact goal, and one period without an end any upper limit. */
-    bool lacks_end = expectation_holds(goal, observed->value);
-    return goal_is_exact(goal) || lacks_end || goal_interval_meets(&miss, observed);
+    return goal_is_exact(goal) || expectation_holds(goal, observed->value) || goal_interval_meets(&miss, observed);
 }
+
+/* Counts the runs that would prove a minimum share of trials. */
+static void count_runs_for_share(Judgement *judgement, const Samples *samples, const GArray *runs)
+{
+    const Expect *goal = &judgement->verdict.goal;
+    const Estimate *share = &judgement->verdict.judged;
+    double trials = runs_trials(goal->metric, runs);
+    bool has_minimum = goal->op == EXPECT_GE || goal->op == EXPECT_GT || goal->op == EXPECT_WITHIN;
+    if (!(trials > 0) || !has_minimum || goal->value >= 1 || !(share->low < goal->value))
+        return;
+
+    RowId row = judgement->verdict.row;
+    Exposure exposure = judgement->verdict.is_of_share
+                            ? goal_share_exposure(judgement->expect, samples, row)
+                            : samples_exposure(samples, row.variant, row.point, goal->metric);
+    double needed = runs_needed_for(goal->metric, share, trials, &exposure, goal->value);
+    judgement->runs_needed = fmax(needed, (double)share->count + 1);
+
+    /* Runs with a few misses have sampled their cost, and can prove more than perfect ones. */
+    Estimate perfect = { .count = share->count, .value = 1 };
+    judgement->runs_least =
+        fmin(runs_needed_for(goal->metric, &perfect, trials, &exposure, goal->value), judgement->runs_needed);
+}
+
+/* For an interval that reaches beyond the limit. */
+static void weigh_chance(Judgement *judgement, const Samples *samples)
+{
+    const RowVerdict *verdict = &judgement->verdict;
+    const Expect *goal = &verdict->goal;
+    RowId row = verdict->row;
+    g_autoptr(GArray) runs = verdict->is_of_share ? goal_shares(judgement->expect, samples, row)
+                                                  : samples_runs(samples, row.variant, row.point,
+                                                                 (guint)samples_find(samples->metrics, goal->metric));
+    count_runs_for_share(judgement, samples, runs);
+
+    Estimate seen = runs_estimate(goal->metric, runs, goal->pooled, NULL, samples->confidence);
+    if (measure_is_share(goal->metric))
+        seen = estimate_of_share(seen, samples->confidence);
+
+    bool are_too_few = seen.count < 2 || judgement->runs_least > (double)seen.count;
+    judgement->is_too_close = verdict->holds && !are_too_few && !goal_interval_meets(goal, &seen);
+}
+
+Judgement goal_judge(const Expect *expect, const Samples *samples, RowId row)
+{
+    Judgement judgement = { .expect = expect, .verdict = expectation_in_row(expect, samples, row) };
+    const RowVerdict *verdict = &judgement.verdict;
+    if (!verdict->judged.count)
+        return judgement;
+
+    Doubt doubt = judgement.doubt = verdict->holds ? doubt_of(expect, samples, verdict) : DOUBT_NONE;
+    judgement.is_proven = verdict->holds ? doubt == DOUBT_NONE : miss_is_proven(expect, samples, verdict);
+
+    if (doubt == DOUBT_CHANCE || (!verdict->holds && !expect->against))
+        weigh_chance(&judgement, samples);
+    else if (doubt == DOUBT_SLOW_RUN)
+        judgement.runs_least = judgement.runs_needed = runs_for_time(expect, samples, row);
+    else if (doubt == DOUBT_RARE_FAILURE)
+        judgement.runs_least = judgement.runs_needed = runs_for_rare_failure(expect, samples, row);
+    else if (doubt == DOUBT_EQUAL_PAIRS)
+        judgement.runs_least = judgement.runs_needed = MIN_CONSTANT_PAIRS;
+    return judgement;
+}
+
+bool judgement_lacks_runs(const Judgement *judgement)
+{
+    return judgement->doubt != DOUBT_NONE && judgement->doubt != DOUBT_PENDING && judgement->doubt != DOUBT_BOUND;
+}
+
+/* ---- all rows ---- */
 
 size_t proof_random_runs(const Expect *goal, const Samples *samples, RowId row)
 {
@@ -163,60 +220,20 @@ size_t proof_random_runs(const Expect *goal, const Samples *samples, RowId row)
     return observed.exact || observed.count < 2 ? 0 : observed.count;
 }
 
-static double runs_to_prove(const Expect *expect, const Samples *samples, const RowVerdict *verdict)
+/* Returns the judgement with the gravest doubt of all rows, and among equal ones that which needs the most runs. */
+static Judgement gravest_doubt(const Expect *expect, const Plan *plan, const Samples *samples)
 {
-    RowId row = verdict->row;
-    const Expect *goal = &verdict->goal;
-    g_autoptr(GArray) runs = verdict->is_of_share ? goal_shares(expect, samples, row)
-                                                  : samples_runs(samples, row.variant, row.point,
-                                                                 (guint)samples_find(samples->metrics, goal->metric));
-
-    double trials = runs_trials(goal->metric, runs);
-    bool has_minimum = goal->op == EXPECT_GE || goal->op == EXPECT_GT || goal->op == EXPECT_WITHIN;
-    if (!(trials > 0) || !has_minimum || goal->value >= 1 || !(verdict->judged.low < goal->value))
-        return 0;
-
-    Exposure exposure = samples_exposure(samples, row.variant, row.point, goal->metric);
-    double needed = runs_needed_for(goal->metric, &verdict->judged, trials, &exposure, goal->value);
-    return fmax(needed, (double)verdict->judged.count + 1);
-}
-
-/* Judges the row with this index in the plan.  Returns false if the expectation does not apply to it. */
-static bool doubt_of_row(const Expect *expect, const Plan *plan, const Samples *samples, uint32_t index, Doubt *doubt)
-{
-    RowId row;
-    if (!expectation_finds_row(expect, plan, samples, index, &row))
-        return false;
-
-    *doubt = (Doubt){ .verdict = expectation_in_row(expect, samples, row) };
-    if (doubt->verdict.holds) /* a search has rows without runs */
-        doubt->kind = doubt_kind(expect, samples, &doubt->verdict);
-    if (doubt->kind == DOUBT_CHANCE)
-        doubt->runs_needed = runs_to_prove(expect, samples, &doubt->verdict);
-    if (doubt->kind == DOUBT_SLOW_RUN)
-        doubt->runs_needed = runs_for_time(expect, samples, doubt->verdict.row);
-    if (doubt->kind == DOUBT_EQUAL_PAIRS)
-        doubt->runs_needed = MIN_CONSTANT_PAIRS;
-    return true;
-}
-
-/* Returns the gravest doubt of all rows, and among equal ones that which needs the most runs. */
-static Doubt gravest_doubt(const Expect *expect, const Plan *plan, const Samples *samples)
-{
-    Doubt gravest = { .kind = DOUBT_NONE };
+    Judgement gravest = { .doubt = DOUBT_NONE };
     for (uint32_t i = 0; i < plan->variant_count * plan->point_count; i++) {
-        Doubt doubt;
-        if (!doubt_of_row(expect, plan, samples, i, &doubt))
+        RowId row;
+        if (!expectation_finds_row(expect, plan, samples, i, &row))
             continue;
-        if (doubt.kind > gravest.kind || (doubt.kind == gravest.kind && doubt.runs_needed > gravest.runs_needed))
-            gravest = doubt;
+
+        Judgement own = goal_judge(expect, samples, row);
+        if (own.doubt > gravest.doubt || (own.doubt == gravest.doubt && own.runs_needed > gravest.runs_needed))
+            gravest = own;
     }
     return gravest;
-}
-
-static bool runs_can_remove(const Doubt *doubt)
-{
-    return doubt->kind != DOUBT_NONE && doubt->kind != DOUBT_PENDING && doubt->kind != DOUBT_BOUND;
 }
 
 void proof_judge(const Plan *plan, Samples *samples, GArray *verdicts)
@@ -228,43 +245,49 @@ void proof_judge(const Plan *plan, Samples *samples, GArray *verdicts)
         Verdict *verdict = &g_array_index(verdicts, Verdict, k);
         verdict->is_proven = verdict->holds;
         for (uint32_t i = 0; i < plan->variant_count * plan->point_count; i++) {
-            Doubt doubt;
-            if (!doubt_of_row(verdict->expect, plan, samples, i, &doubt))
+            RowId row;
+            if (!expectation_finds_row(verdict->expect, plan, samples, i, &row))
                 continue;
 
-            GoalNeed *need = &samples->goal_needs[row_index(samples, doubt.verdict.row)];
-            need->is_met |= doubt.verdict.holds;
-            verdict->is_proven &= doubt.kind == DOUBT_NONE;
-            if (!verdict->holds || !runs_can_remove(&doubt))
+            Judgement judgement = goal_judge(verdict->expect, samples, row);
+            GoalNeed *need = &samples->goal_needs[row_index(samples, row)];
+            need->is_met |= judgement.verdict.holds;
+            verdict->is_proven &= judgement.doubt == DOUBT_NONE;
+            if (!verdict->holds || !judgement_lacks_runs(&judgement))
                 continue;
 
             need->lacks_runs = true;
-            if (isfinite(doubt.runs_needed))
-                need->runs = fmax(need->runs, doubt.runs_needed);
+            if (isfinite(judgement.runs_needed))
+                need->runs = fmax(need->runs, judgement.runs_needed);
         }
     }
 }
 
 /* ---- the note; free all texts ---- */
 
-static char *reason_text(const Expect *expect, const Doubt *doubt)
+char *judgement_reason(const Judgement *judgement, bool names_runs_needed)
 {
-    const Estimate *observed = &doubt->verdict.judged;
-    const Expect *goal = &doubt->verdict.goal;
-    if (doubt->kind == DOUBT_BOUND)
+    const Expect *expect = judgement->expect;
+    const Estimate *observed = &judgement->verdict.judged;
+    const Expect *goal = &judgement->verdict.goal;
+    if (judgement->doubt == DOUBT_BOUND)
         return g_strdup_printf("%s%s " ONLY_LOWER_BOUND, expect->metric, expect->against ? " of one variant" : "");
-    if (doubt->kind == DOUBT_PENDING)
+    if (judgement->doubt == DOUBT_PENDING)
         return g_strdup("deliveries were still pending at the end; use a longer run");
-    if (doubt->kind == DOUBT_EQUAL_PAIRS)
+    if (judgement->doubt == DOUBT_EQUAL_PAIRS)
         return g_strdup_printf("%zu equal differences may be chance", observed->count);
-    if (doubt->kind == DOUBT_SLOW_RUN)
+    if (judgement->doubt == DOUBT_SLOW_RUN)
         return g_strdup("a rare run can be far slower than the interval shows");
+    if (judgement->doubt == DOUBT_RARE_FAILURE)
+        return g_strdup("so few runs may lack a rare failure");
     if (observed->count < 2)
         return g_strdup("a single run gives no proof");
-    if (doubt->kind == DOUBT_MOVE || isnan(observed->low))
+    if (judgement->doubt == DOUBT_MOVE || isnan(observed->low))
         return g_strdup("so few runs may lack the timeout that moves a client to another server");
-    if (doubt->runs_needed > 0)
-        return delivery_support_text(observed, goal->value, 0);
+    if (judgement->runs_needed > 0)
+        return delivery_support_text(observed, goal->value, names_runs_needed ? judgement->runs_needed : 0);
+    if (expectation_limits_maximum(expect))
+        return g_strdup("another run may well have a higher maximum");
 
     /* As in the tables, the interval ends at 0 if no run is negative, unless its part below 0 causes the doubt. */
     double lowest = lowest_possible(goal, observed);
@@ -273,7 +296,7 @@ static char *reason_text(const Expect *expect, const Doubt *doubt)
     g_autofree char *low = digits_format("%.15g", ends_at_zero ? 0 : expectation_rounded(goal, lowest, 4));
     g_autofree char *high = digits_format("%.15g", expectation_rounded(goal, observed->high, 4));
     return g_strdup_printf("the 95 %% confidence interval of %s is %s to %s",
-                           doubt->verdict.is_of_share ? "the share in time" : expect->metric, low, high);
+                           judgement->verdict.is_of_share ? "the share in time" : expect->metric, low, high);
 }
 
 char *proof_note(const Plan *plan, const Samples *samples, const GArray *verdicts)
@@ -286,8 +309,8 @@ char *proof_note(const Plan *plan, const Samples *samples, const GArray *verdict
         if (!verdict->holds || verdict->is_proven)
             continue;
 
-        Doubt doubt = gravest_doubt(verdict->expect, plan, samples);
-        g_autofree char *reason = reason_text(verdict->expect, &doubt);
+        Judgement gravest = gravest_doubt(verdict->expect, plan, samples);
+        g_autofree char *reason = judgement_reason(&gravest, false);
         g_autofree char *title = plan_goal_title(plan, verdict->expect);
         if (reasons->len == MOST_REASONS || g_ptr_array_find_with_equal_func(reasons, reason, g_str_equal, NULL)) {
             g_ptr_array_add(others, g_strdup_printf("[%s]", title));
@@ -300,7 +323,7 @@ char *proof_note(const Plan *plan, const Samples *samples, const GArray *verdict
         else
             g_string_printf(text, "%s is met, but not proven", place);
 
-        RowId row = doubt.verdict.row;
+        RowId row = gravest.verdict.row;
         g_autofree char *setting = cause_setting_text(samples, (int)row.variant, (int)row.point);
         g_string_append_printf(text, "%s%s: %s", *setting ? " for " : "", setting, reason);
         g_ptr_array_add(reasons, g_steal_pointer(&reason));

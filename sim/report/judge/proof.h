@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* The mean decides whether an [expect] holds.  This file says whether the runs prove it; all commands share this rule. */
+/* goal_judge() decides for all commands whether a row meets a goal, and whether its runs prove that.  A search first turns
+ * its runs into rows (analysis/trial_samples.h). */
 #pragma once
 #include "report/judge/expectation.h"
 
@@ -10,14 +11,36 @@ bool goal_is_exact(const Expect *goal);
 /* The share of runs that may miss a goal although none of `runs` did, with 95 % confidence. */
 double goal_miss_bound(size_t runs);
 
-/* True if all values of the confidence interval meet the goal, except negative ones that the metric cannot have. */
-bool goal_interval_meets(const Expect *goal, const Estimate *estimate);
+/* Why a row meets a goal without proving it.  The note prefers the later reasons. */
+typedef enum {
+    DOUBT_NONE,
+    DOUBT_SLOW_RUN,
+    DOUBT_RARE_FAILURE, /* the goal is exact, and the runs may lack a failure that would turn it */
+    DOUBT_CHANCE,
+    DOUBT_MOVE,
+    DOUBT_EQUAL_PAIRS,
+    DOUBT_PENDING,
+    DOUBT_BOUND
+} Doubt;
 
-/* True if the mean meets the goal, and chance cannot explain that.  `is_deterministic`: the runs draw nothing. */
-bool goal_is_proven(const Expect *goal, const Estimate *estimate, bool is_deterministic);
+typedef struct {
+    const Expect *expect;
+    RowVerdict verdict;
+    Doubt doubt;       /* DOUBT_NONE if the goal is missed */
+    bool is_proven;    /* the verdict, be it met or missed; a miss only for a limit on one side */
+    bool is_too_close; /* the variation between the runs causes the doubt, and not only an event that none has shown */
 
-/* True if a row proves its verdict on a one-sided limit, be it met or missed. */
-bool proof_in_row(const Expect *limit, const Samples *samples, const RowVerdict *verdict);
+    /* The runs that a proof needs, if they are like the present ones, and at best.  0 if unknown; may be infinite. */
+    double runs_needed, runs_least;
+} Judgement;
+
+Judgement goal_judge(const Expect *expect, const Samples *samples, RowId row);
+
+/* False if there is no doubt, or only a longer run can remove it. */
+bool judgement_lacks_runs(const Judgement *judgement);
+
+/* Returns the reason for a doubt, such as "18 runs support 97 %, not 99 %".  Free it. */
+char *judgement_reason(const Judgement *judgement, bool names_runs_needed);
 
 /* Returns the number of random runs that stand in for the proof of an exact goal in a row; 0 if there are none. */
 size_t proof_random_runs(const Expect *goal, const Samples *samples, RowId row);

@@ -31,7 +31,10 @@ double caveat_coverage(const Samples *samples, guint variant, guint point, const
 /* True if a share of the cases is below CAVEAT_FULL_COVERAGE. */
 bool caveat_share_is_low(double share);
 
-/* The same, but a maximum needs all its cases. */
+/* True if the metric is the greatest value among its cases in a run. */
+bool metric_is_maximum(const char *metric);
+
+/* Like caveat_share_is_low(), but a maximum needs all its cases. */
 bool caveat_share_earns_mark(double share, const char *metric);
 
 /* True if caveat_coverage() earns a mark.  Tables and figures show it. */

@@ -6,7 +6,7 @@
 
 #include "core/declared.h"
 #include "core/metric_text.h"
-#include "report/interval/validity.h"
+#include "report/stored/validity.h"
 #include "report/judge/departures.h"
 #include "report/judge/expectation.h"
 #include "report/judge/survivor_bias.h"
@@ -76,19 +76,6 @@ Exposure goal_share_exposure(const Expect *goal, const Samples *samples, RowId r
 
     exposure.shows_recovery = validity_shows_recovery(samples, row.variant, row.point);
     return exposure;
-}
-
-MetricRow goal_share_of_result(const Expect *goal, const RunResult *result)
-{
-    const char *ratio = goal_as_share(goal).metric;
-    MetricRow share = result_any_metric(result, ratio);
-    if (!(share.value > 0))
-        return share;
-
-    share.denominator = share.numerator / run_share_without_departures(result, ratio);
-    share.numerator *= result_share_within(result, goal->metric, limit_of(goal));
-    share.value = share.numerator / share.denominator;
-    return share;
 }
 
 char *goal_share_text(const Expect *goal, double share)

@@ -4,7 +4,6 @@
 #pragma once
 #include "report/stored/row_pair.h"
 #include "scenario/plan.h"
-#include "world/result.h"
 
 bool goal_limits_percentile(const Expect *goal);
 
@@ -17,9 +16,6 @@ Expect goal_as_share(const Expect *goal);
 /* Returns a Sample for each run of the row, with its share in time.  Free the array. */
 GArray *goal_shares(const Expect *goal, const Samples *samples, RowId row);
 Exposure goal_share_exposure(const Expect *goal, const Samples *samples, RowId row);
-
-/* The share in time of a run with publications that is not stored. */
-MetricRow goal_share_of_result(const Expect *goal, const RunResult *result);
 
 /* Returns a text such as "90.4 % arrive within 400 ms".  Free it. */
 char *goal_share_text(const Expect *goal, double share);

@@ -6,7 +6,7 @@
 #include "report/judge/result_warnings.h"
 #include "report/setup/setup_private.h"
 #include "report/stored/account.h"
-#include "report/stored/written.h"
+#include "report/exposure/written.h"
 #include "world/features/note_topics.h"
 
 enum { MAX_QUOTED_LENGTH = 48 };

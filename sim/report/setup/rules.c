@@ -5,7 +5,7 @@
 #include "report/format/layout.h"
 #include "report/setup/setup_private.h"
 #include "report/stored/model_use.h"
-#include "report/stored/written.h"
+#include "report/exposure/written.h"
 
 enum { MAX_NAMED = 3 }; /* sweep values in one line */
 

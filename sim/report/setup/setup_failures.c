@@ -15,7 +15,7 @@
 #include "report/stored/row_facts.h"
 #include "report/setup/setup_private.h"
 #include "report/setup/setup_sections.h"
-#include "report/stored/written.h"
+#include "report/exposure/written.h"
 #include "scenario/look.h"
 #include "world/features/note_topics.h"
 

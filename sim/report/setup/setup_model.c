@@ -5,7 +5,7 @@
 #include "registry.h"
 #include "report/stored/row_facts.h"
 #include "report/setup/sentences.h"
-#include "report/stored/written.h"
+#include "report/exposure/written.h"
 #include "scenario/cases.h"
 
 void setup_tell_stored_phrases(Description *setup)

@@ -5,7 +5,7 @@
 
 #include "core/formatted.h"
 #include "model/model.h"
-#include "report/stored/written.h"
+#include "report/exposure/written.h"
 
 enum {
     MAX_OF_ROLE = 24, /* further sections are only counted */

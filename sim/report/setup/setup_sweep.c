@@ -8,7 +8,7 @@
 #include "report/stored/sweep.h"
 #include "report/stored/sweep_title.h"
 #include "report/setup/setup_private.h"
-#include "report/stored/written.h"
+#include "report/exposure/written.h"
 
 /* Returns the first alternative of a phrase that needs no value; NULL if there is none.  Free it. */
 static char *general_phrase(const char *phrase)

@@ -9,7 +9,7 @@
 #include "registry/plugins.h"
 #include "report/stored/settings.h"
 #include "report/stored/sweep_title.h"
-#include "report/stored/written.h"
+#include "report/exposure/written.h"
 
 /* ---- keys ---- */
 

@@ -3,7 +3,7 @@
 #include "core/declared.h"
 #include "report/format/layout.h"
 #include "report/setup/setup_private.h"
-#include "report/stored/drawn_values.h"
+#include "report/exposure/drawn_values.h"
 #include "scenario/advice.h"
 
 static guint variant_at(const Description *setup, guint i)

@@ -10,12 +10,13 @@
 #include "report/format/range.h"
 #include "report/stored/final_losses.h"
 #include "report/stored/headline.h"
-#include "report/interval/interruption_interval.h"
+#include "report/stored/interruption_interval.h"
 #include "report/stored/percentiles.h"
 #include "report/stored/row_facts.h"
 #include "report/stored/row_pair.h"
-#include "report/interval/validity.h"
+#include "report/stored/validity.h"
 #include "report/stored/settings.h"
+#include "report/stored/times.h"
 #include "scenario/own/time_metrics.h"
 
 typedef struct {
@@ -23,6 +24,7 @@ typedef struct {
     guint against; /* the other variant of a difference; ALONE for a cell */
     guint against_point;
     DifferenceKind kind;
+    double confidence;
 } EntryKey;
 
 #define ALONE G_MAXUINT
@@ -92,11 +94,13 @@ static CellEstimates cell_compute(const Samples *samples, guint variant, guint p
     if (time_metric_find(name)) /* a ratio can be exact although the times are random */
         exposure.is_deterministic &= row_is_deterministic(samples, variant, point);
 
-    cell.mean = runs_estimate(name, runs, false, &exposure, SAMPLES_CONFIDENCE);
-    cell.pooled = runs_estimate(name, runs, true, &exposure, SAMPLES_CONFIDENCE);
+    cell.mean = runs_estimate(name, runs, false, &exposure, samples->confidence);
+    cell.pooled = runs_estimate(name, runs, true, &exposure, samples->confidence);
     RowId row = { variant, point };
+    cell.mean = times_allow_for_guess(samples, row, name, cell.mean, cell.trials);
+    cell.pooled = times_allow_for_guess(samples, row, name, cell.pooled, cell.trials);
     if (percentile_is_pooled(samples, row, name)) {
-        Estimate percentile = percentile_of_runs(samples, row, name, runs, cell.mean, SAMPLES_CONFIDENCE);
+        Estimate percentile = percentile_of_runs(samples, row, name, runs, cell.mean);
         cell.mean = cell.pooled = estimate_unless_client_may_move(name, percentile, &exposure);
     }
     cell.mean.few_runs = cell.pooled.few_runs = validity_of(samples, variant, point)->runs_needed > 0;
@@ -115,7 +119,9 @@ static CellEstimates cell_compute(const Samples *samples, guint variant, guint p
 
 const CellEstimates *samples_cell(const Samples *samples, guint variant, guint point, guint metric)
 {
-    EntryKey key = { .variant = variant, .point = point, .metric = metric, .against = ALONE };
+    EntryKey key = {
+        .variant = variant, .point = point, .metric = metric, .against = ALONE, .confidence = samples->confidence
+    };
     CellEntry *entry = g_hash_table_lookup(entries_of(samples), &key);
     if (!entry) {
         entry = g_new(CellEntry, 1);
@@ -141,8 +147,8 @@ static Estimate value_in_runs(const Samples *samples, RowId row, guint metric, c
     if (!used->len || used->len == all.count)
         return all;
 
-    Estimate mean = runs_estimate(name, used, pooled, NULL, SAMPLES_CONFIDENCE);
-    return percentile_of_runs(samples, row, name, used, mean, SAMPLES_CONFIDENCE);
+    Estimate mean = runs_estimate(name, used, pooled, NULL, samples->confidence);
+    return percentile_of_runs(samples, row, name, used, mean);
 }
 
 Paired row_pair_subtract(const Samples *samples, RowPair rows, const char *metric, GArray *runs, GArray *base,
@@ -151,8 +157,8 @@ Paired row_pair_subtract(const Samples *samples, RowPair rows, const char *metri
     /* The pairs alone would waste the runs that `precision` has added to one row. */
     guint count = row_facts(samples, rows.other.variant, rows.other.point)->runs;
     if (samples_have_precision(samples) && count != row_facts(samples, rows.base.variant, rows.base.point)->runs)
-        return runs_subtract_means(metric, runs, base, pooled, SAMPLES_CONFIDENCE);
-    return runs_subtract(metric, runs, base, pooled, SAMPLES_CONFIDENCE);
+        return runs_subtract_means(metric, runs, base, pooled, samples->confidence);
+    return runs_subtract(metric, runs, base, pooled, samples->confidence);
 }
 
 static Difference difference_compute(const Samples *samples, EntryKey key)
@@ -171,7 +177,7 @@ static Difference difference_compute(const Samples *samples, EntryKey key)
     Paired paired = are_percentiles ? percentile_subtract(samples, rows, name, runs, partners)
                                     : row_pair_subtract(samples, rows, name, runs, partners, pooled);
     if (pooled && isnan(paired.difference.value)) /* one variant has delivered nothing in the pairs */
-        paired = runs_subtract(name, runs, partners, false, SAMPLES_CONFIDENCE);
+        paired = runs_subtract(name, runs, partners, false, samples->confidence);
 
     ExposedRatio own = { other->mean, &validity_of(samples, key.variant, key.point)->exposure };
     ExposedRatio against = { base->mean, &validity_of(samples, key.against, key.against_point)->exposure };
@@ -193,7 +199,8 @@ Difference row_pair_difference(const Samples *samples, DifferenceKind kind, RowP
                      .metric = metric,
                      .against = rows.base.variant,
                      .against_point = rows.base.point,
-                     .kind = is_cost ? kind : DIFFERENCE_OF_MEANS };
+                     .kind = is_cost ? kind : DIFFERENCE_OF_MEANS,
+                     .confidence = samples->confidence };
 
     DifferenceEntry *entry = g_hash_table_lookup(entries_of(samples), &key);
     if (!entry) {

@@ -37,28 +37,24 @@ static void final_losses_add(FinalLosses *losses, MetricLookup *value_of, const 
     losses->squared_errors += error * error;
 }
 
-void unended_add(Unended *unended, const char *metric, MetricLookup *value_of, const void *run)
-{
-    unended->runs += time_lacks_end(metric, value_of, run);
-    if (is_interruption(metric))
-        final_losses_add(&unended->losses, value_of, run);
-}
-
-Unended unended_of_runs(const Samples *samples, RowId row, const char *metric, uint32_t first, uint32_t count)
+Unended unended_of_row(const Samples *samples, RowId row, const char *metric)
 {
     Unended unended = { 0 };
-    guint stored;
-    const Sample *runs = samples_of_named(samples, row, "events", &stored); /* every run has this metric */
+    guint count;
+    const Sample *runs = samples_of_named(samples, row, "events", &count); /* every run has this metric */
 
-    for (guint i = 0; i < stored; i++)
-        if (runs[i].replication >= first && runs[i].replication - first < count)
-            unended_add(&unended, metric, metric_in_stored_run, &(RunOfRow){ samples, row, runs[i].replication });
+    for (guint i = 0; i < count; i++) {
+        RunOfRow run = { samples, row, runs[i].replication };
+        unended.runs += time_lacks_end(metric, metric_in_stored_run, &run);
+        if (is_interruption(metric))
+            final_losses_add(&unended.losses, metric_in_stored_run, &run);
+    }
     return unended;
 }
 
 FinalLosses final_losses_of_row(const Samples *samples, RowId row)
 {
-    return unended_of_runs(samples, row, HEADLINE_INTERRUPTION, 0, UINT32_MAX).losses;
+    return unended_of_row(samples, row, HEADLINE_INTERRUPTION).losses;
 }
 
 bool final_losses_persist(FinalLosses losses)

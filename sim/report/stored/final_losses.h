@@ -31,10 +31,7 @@ typedef struct {
     FinalLosses losses; /* only for the interruption */
 } Unended;
 
-void unended_add(Unended *unended, const char *metric, MetricLookup *value_of, const void *run);
-
-/* Covers `count` replications from `first` on. */
-Unended unended_of_runs(const Samples *samples, RowId row, const char *metric, uint32_t first, uint32_t count);
+Unended unended_of_row(const Samples *samples, RowId row, const char *metric);
 
 /* Under background loss, the runs together can show a lasting damage that no single run proves. */
 static inline bool unended_occurs(Unended unended)

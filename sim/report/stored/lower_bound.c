@@ -8,19 +8,13 @@
 #include "core/metric_text.h"
 #include "report/format/measure.h"
 #include "report/interval/delivery_interval.h"
-#include "report/interval/validity.h"
+#include "report/stored/validity.h"
 #include "report/stored/final_losses.h"
 #include "report/stored/headline.h"
 #include "report/stored/latencies.h"
 #include "report/stored/query.h"
 #include "report/stored/row_facts.h"
 #include "scenario/quantity.h"
-#include "world/result.h"
-
-double metric_in_result(const void *runs, const char *metric)
-{
-    return result_metric(runs, metric);
-}
 
 double metric_in_stored_run(const void *runs, const char *metric)
 {
@@ -28,7 +22,8 @@ double metric_in_stored_run(const void *runs, const char *metric)
     return samples_named_at(run->samples, run->row, metric, run->replication);
 }
 
-bool time_is_growing(const char *metric, MetricLookup *value_of, const void *runs)
+/* True for a time per call or message that kept growing in most runs. */
+static bool time_is_growing(const char *metric, MetricLookup *value_of, const void *runs)
 {
     const char *growing = metric_text(measure_find(metric), METRIC_GROWING_SHARE);
     if (!growing || !measure_is_built_in(growing))
@@ -38,7 +33,8 @@ bool time_is_growing(const char *metric, MetricLookup *value_of, const void *run
     return value_of(runs, share) > 0.5;
 }
 
-bool time_omits_receivers(const char *metric, MetricLookup *value_of, const void *runs)
+/* True for a time that counts only the nodes that were reached, if those still waiting would raise it. */
+static bool time_omits_receivers(const char *metric, MetricLookup *value_of, const void *runs)
 {
     const MetricCases *cases = metric_cases(measure_find(metric));
     if (!cases || !measure_is_time(metric) || !is_delivery_ratio(cases->share))
@@ -48,7 +44,8 @@ bool time_omits_receivers(const char *metric, MetricLookup *value_of, const void
     return value_of(runs, share) < 1;
 }
 
-bool time_is_unended(const char *metric, MetricLookup *value_of, const void *runs)
+/* True for the length of a gap or outage that had not ended in some run. */
+static bool time_is_unended(const char *metric, MetricLookup *value_of, const void *runs)
 {
     const MetricName *declared = measure_find(metric);
     const char *open = metric_text(declared, METRIC_OPEN_SHARE);

@@ -39,14 +39,13 @@ bool percentile_is_mean(const Samples *samples, RowId row, const char *metric)
            !percentile_is_pooled(samples, row, metric);
 }
 
-Estimate percentile_of_runs(const Samples *samples, RowId row, const char *metric, const GArray *runs, Estimate mean,
-                            double confidence)
+Estimate percentile_of_runs(const Samples *samples, RowId row, const char *metric, const GArray *runs, Estimate mean)
 {
     if (runs_agree(runs) || !percentile_is_pooled(samples, row, metric))
         return mean;
 
     g_autoptr(PooledTimes) pool = times_pool(times_of_row(samples, row, metric), runs);
-    pooled_times_estimate(pool, percentile_level(measure_find(metric)), confidence, &mean);
+    pooled_times_estimate(pool, percentile_level(measure_find(metric)), samples->confidence, &mean);
     return mean;
 }
 
@@ -62,11 +61,11 @@ static double linearize(const Samples *samples, RowId row, const char *metric, G
     g_autoptr(PooledTimes) pool = times_pool(times_of_row(samples, row, metric), runs);
     Estimate estimate = samples_named(samples, row.variant, row.point, metric);
     if (estimate.count != runs->len || isnan(estimate.low)) {
-        estimate = runs_estimate(metric, runs, false, NULL, SAMPLES_CONFIDENCE);
-        pooled_times_estimate(pool, percentile_level(measure_find(metric)), SAMPLES_CONFIDENCE, &estimate);
+        estimate = runs_estimate(metric, runs, false, NULL, samples->confidence);
+        pooled_times_estimate(pool, percentile_level(measure_find(metric)), samples->confidence, &estimate);
     }
 
-    g_autofree double *contributions = pooled_times_contributions(pool, &estimate, SAMPLES_CONFIDENCE);
+    g_autofree double *contributions = pooled_times_contributions(pool, &estimate, samples->confidence);
     for (guint i = 0; i < runs->len; i++)
         g_array_index(runs, Sample, i).value = contributions[i];
     return estimate.value;
@@ -102,7 +101,7 @@ static void apply_test(Paired *paired, const Paired *shares, double confidence)
 
 Paired percentile_subtract(const Samples *samples, RowPair rows, const char *metric, GArray *runs, GArray *base)
 {
-    const double confidence = SAMPLES_CONFIDENCE;
+    const double confidence = samples->confidence;
     Paired of_runs = row_pair_subtract(samples, rows, metric, runs, base, false);
     if (runs_agree(runs) && runs_agree(base))
         return of_runs;

@@ -10,8 +10,7 @@ bool percentile_is_pooled(const Samples *samples, RowId row, const char *metric)
 bool percentile_is_mean(const Samples *samples, RowId row, const char *metric);
 
 /* `mean` is that of some runs of the row.  If the metric is pooled, returns it with the pooled value and interval. */
-Estimate percentile_of_runs(const Samples *samples, RowId row, const char *metric, const GArray *runs, Estimate mean,
-                            double confidence);
+Estimate percentile_of_runs(const Samples *samples, RowId row, const char *metric, const GArray *runs, Estimate mean);
 
 /* Like row_pair_subtract(), for two rows whose percentile is pooled. */
 Paired percentile_subtract(const Samples *samples, RowPair rows, const char *metric, GArray *runs, GArray *base);

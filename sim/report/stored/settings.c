@@ -290,26 +290,6 @@ GArray *settings_differing(const Samples *samples, const GArray *variants)
 
 /* ---- looking up ---- */
 
-const Section *settings_section(const Ini *settings, const char *title)
-{
-    size_t length = strcspn(title, " ");
-    g_autofree char *kind = title[length] ? g_strndup(title, length) : NULL;
-    const SectionKind *type = section_kind(kind ? kind : title);
-    const char *name = title[length] ? title + length + 1 : NULL;
-    return type ? ini_section(settings, type, name) : NULL;
-}
-
-const Entry *settings_entry(const Ini *settings, const char *title, const char *key)
-{
-    const Section *section = settings_section(settings, title);
-    return section ? section_entry(section, key) : NULL;
-}
-
-const char *settings_value(const Ini *settings, const char *title, const char *key)
-{
-    return written_value(settings_section(settings, title), key);
-}
-
 GPtrArray *settings_sections(const Ini *settings, const char *kind)
 {
     GPtrArray *found = g_ptr_array_new();

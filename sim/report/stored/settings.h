@@ -6,8 +6,7 @@
  * Everything that is returned as const belongs to the Samples. */
 #pragma once
 #include "report/stored/samples.h"
-
-typedef struct Ini Ini; /* scenario/ini.h */
+#include "scenario/titles.h"
 
 /* The settings with which a variant ran at a sweep point.  Both are indices of the Samples. */
 const Ini *settings_of(const Samples *samples, guint variant, guint point);
@@ -33,12 +32,6 @@ const char *settings_of_experiment(const Samples *samples, const char *key);
 
 bool samples_have_precision(const Samples *samples); /* then each row gets as many runs as it needs */
 bool samples_have_sockets(const Samples *samples);   /* some row has `run-on = sockets` */
-
-/* In the following, `title` is the heading of a section, such as "failure storm".  Each returns NULL if there is no
- * such section, key or shared value. */
-const struct IniSection *settings_section(const Ini *settings, const char *title);
-const struct IniEntry *settings_entry(const Ini *settings, const char *title, const char *key);
-const char *settings_value(const Ini *settings, const char *title, const char *key);
 
 /* The sections (const Section *) of one kind, such as "failure".  Free the array. */
 GPtrArray *settings_sections(const Ini *settings, const char *kind);

@@ -9,7 +9,7 @@
 #include "registry/plugins.h"
 #include "report/format/layout.h"
 #include "report/format/table.h"
-#include "report/stored/written.h"
+#include "report/exposure/written.h"
 
 const char *domains_drawn_noun(const Ini *settings, const char *title, const char *key)
 {

@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "core/declared.h"
-#include "report/stored/written.h"
+#include "report/exposure/written.h"
 #include "scenario/sections.h"
 
 /* A key such as failure.storm.at.  `name` and `kind` may be NULL. */

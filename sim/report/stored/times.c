@@ -16,6 +16,8 @@
 #include "scenario/own/time_metrics.h"
 #include "world/observe/measure/histogram_names.h"
 
+#define LONGEST_LATENCY "latency_max_ms"
+
 /* Stands for the cases of within(), whose own facts are those of a ratio. */
 static char *percentile_beside(const char *name, bool is_of_work)
 {
@@ -136,9 +138,19 @@ static void row_times_free(gpointer data)
         return;
 
     g_array_unref(times->cases);
+    g_array_unref(times->longest);
     g_ptr_array_unref(times->runs);
     pooled_times_free(times->pool);
     g_free(times);
+}
+
+/* The maximum latency of the same part, or else of the whole run. */
+static double longest_latency(const Samples *samples, RowId row, const char *metric, uint32_t replication)
+{
+    g_autofree char *of_part = g_strconcat(LONGEST_LATENCY, strchr(metric, '['), NULL);
+    double longest = fmin(samples_named_at(samples, row, of_part, replication),
+                          samples_named_at(samples, row, LONGEST_LATENCY, replication));
+    return isnan(longest) || !measure_is_built_in(LONGEST_LATENCY) ? INFINITY : longest;
 }
 
 static RowTimes *row_times_new(const Samples *samples, RowId row, const char *metric, const char *histogram)
@@ -150,6 +162,7 @@ static RowTimes *row_times_new(const Samples *samples, RowId row, const char *me
 
     RowTimes *times = g_new0(RowTimes, 1);
     times->runs = g_ptr_array_new();
+    times->longest = g_array_new(FALSE, FALSE, sizeof(double));
     times->cases = counted < 0 ? g_array_new(FALSE, FALSE, sizeof(Sample))
                                : samples_runs(samples, row.variant, row.point, (guint)counted);
 
@@ -165,12 +178,14 @@ static RowTimes *row_times_new(const Samples *samples, RowId row, const char *me
             own = all;
         g_ptr_array_add(times->runs, own);
 
+        double longest = is_of_deliveries ? longest_latency(samples, row, metric, cases->replication) : INFINITY;
+        g_array_append_val(times->longest, longest);
+
         /* Before 1.1.0, the histogram left out the deliveries after a restart. */
         times->has_other_cases |= run_times_count(own) != cases->numerator;
         is_complete &= (run_times_count(own) > 0 || cases->numerator == 0) && (!ratio || cases->denominator > 0);
     }
 
-    times->deadline = is_of_deliveries ? (double)row_deadline(samples, row) / SIM_MS : INFINITY;
     times->pool = is_complete ? times_pool(times, times->cases) : NULL;
     return times;
 }
@@ -222,9 +237,15 @@ const RunTimes *times_of_run(const RowTimes *times, uint32_t replication)
 PooledTimes *times_pool(const RowTimes *times, const GArray *runs)
 {
     g_autofree const RunTimes **list = g_new(const RunTimes *, runs->len + 1);
-    for (guint i = 0; i < runs->len; i++)
-        list[i] = times_of_run(times, g_array_index(runs, Sample, i).replication);
-    return pooled_times_new(list, runs->len, times->deadline);
+    double longest = 0;
+    for (guint i = 0; i < runs->len; i++) {
+        guint index;
+        bool is_found = g_array_binary_search(times->cases, &g_array_index(runs, Sample, i), compare_u32, &index);
+        list[i] = is_found ? times->runs->pdata[index] : NULL;
+        if (run_times_count(list[i]) > 0)
+            longest = fmax(longest, g_array_index(times->longest, double, index));
+    }
+    return pooled_times_new(list, runs->len, longest);
 }
 
 GArray *times_within(const RowTimes *times, double limit)
@@ -248,7 +269,7 @@ static GArray *percentiles_of_runs(const RowTimes *times, double level)
     GArray *values = g_array_new(FALSE, FALSE, sizeof(Sample));
     for (guint i = 0; i < times->runs->len; i++) {
         const RunTimes *run = times->runs->pdata[i];
-        g_autoptr(PooledTimes) alone = pooled_times_new(&run, 1, times->deadline);
+        g_autoptr(PooledTimes) alone = pooled_times_new(&run, 1, g_array_index(times->longest, double, i));
         Sample own = { g_array_index(times->cases, Sample, i).replication, pooled_times_quantile(alone, level), NAN,
                        NAN };
         if (!isnan(own.value))
@@ -288,6 +309,22 @@ void times_add_metric(Samples *samples, const char *name)
     }
 }
 
+Estimate times_allow_for_guess(const Samples *samples, RowId row, const char *metric, Estimate share, double cases)
+{
+    if (!share.exact || !time_metric_find(metric) || isnan(time_metric_limit(metric)))
+        return share;
+
+    g_autofree char *latency = percentile_beside(metric, false);
+    g_autofree char *percentile = percentile_beside(metric, !has_cases(samples, latency));
+    double fewer, more;
+    pooled_times_doubt(times_of_row(samples, row, percentile)->pool, time_metric_limit(metric), &fewer, &more);
+
+    share.exact = fewer + more == 0;
+    share.low = fmax(share.low - fewer / cases, 0);
+    share.high = fmin(share.high + more / cases, 1);
+    return share;
+}
+
 static void add_listed_metrics(Samples *samples, const char *list)
 {
     bool is_marked;
@@ -307,68 +344,4 @@ void times_add_named_metrics(Samples *samples)
         if (g_str_equal(section->kind, "plot"))
             add_listed_metrics(samples, settings_value(file, section->title, "y"));
     }
-}
-
-/* ---- a run that is not stored ---- */
-
-static RunTimes *result_histogram(const RunResult *result, const char *histogram)
-{
-    g_autoptr(GArray) bins = g_array_new(FALSE, FALSE, sizeof(HistogramRow));
-    for (guint i = 0; i < result->histograms->len; i++)
-        if (g_str_equal(g_array_index(result->histograms, HistogramRow, i).name, histogram))
-            g_array_append_val(bins, g_array_index(result->histograms, HistogramRow, i));
-
-    RunTimes *times = run_times_new((const HistogramRow *)(void *)bins->data, bins->len);
-    for (guint i = 0; i < result->metrics->len; i++) {
-        const MetricRow *row = &g_array_index(result->metrics, MetricRow, i);
-        g_autofree char *own = histogram_of(row->name);
-        if (g_strcmp0(own, histogram) == 0 && !isnan(row->value))
-            run_times_know(times, percentile_level(measure_find(row->name)), row->value);
-    }
-    return times;
-}
-
-/* Free the result with g_free(). */
-static RunTimes *result_times(const RunResult *result, const char *percentile)
-{
-    g_autofree char *histogram = histogram_of(percentile);
-    RunTimes *times = result_histogram(result, histogram);
-    if (run_times_count(times) > 0 || isnan(result_metric(result, percentile)))
-        return times;
-
-    g_free(times);
-    g_autofree char *ratio = ratio_of(percentile);
-    g_autofree char *of_all = ratio && is_delivery_ratio(ratio) ? g_strdup(HISTOGRAM_LATENCY) : measure_base(histogram);
-    return result_histogram(result, of_all);
-}
-
-double result_share_within(const RunResult *result, const char *percentile, double limit)
-{
-    g_autofree char *stored = percentile_beside(percentile, false);
-    g_autofree RunTimes *times = result_times(result, time_metric_find(percentile) ? stored : percentile);
-    g_autoptr(PooledTimes) alone = pooled_times_new(&(const RunTimes *){ times }, 1, INFINITY);
-    return pooled_times_within(alone, times, limit) / fmax(run_times_count(times), 1);
-}
-
-MetricRow result_any_metric(const RunResult *result, const char *name)
-{
-    const MetricRow none = { name, NAN, NAN, NAN };
-    if (!time_metric_find(name))
-        return result_metric_row(result, name) ? *result_metric_row(result, name) : none;
-
-    g_autofree char *delivered = g_strconcat("delivery_ratio", strchr(name, '['), NULL);
-    g_autofree char *percentile = percentile_beside(name, !result_metric_row(result, delivered));
-    g_autofree char *ratio = ratio_of(percentile);
-    const MetricRow *cases = ratio ? result_metric_row(result, ratio) : NULL;
-    if (!cases)
-        return none;
-
-    if (!isnan(time_metric_limit(name))) {
-        double within = cases->numerator * result_share_within(result, percentile, time_metric_limit(name));
-        return (MetricRow){ name, within / cases->denominator, within, cases->denominator };
-    }
-
-    g_autofree RunTimes *times = result_times(result, percentile);
-    g_autoptr(PooledTimes) alone = pooled_times_new(&(const RunTimes *){ times }, 1, INFINITY);
-    return (MetricRow){ name, pooled_times_quantile(alone, percentile_level(measure_find(name))), NAN, NAN };
 }

@@ -6,10 +6,10 @@
 
 /* The times behind a percentile in one row. */
 typedef struct {
-    GArray *cases;        /* a Sample for each run: the ratio that counts its cases, or else the percentile itself */
-    GPtrArray *runs;      /* the RunTimes of these runs; NULL for a run without arrivals */
-    PooledTimes *pool;    /* NULL if some run lacks its histogram, as in the results of an earlier release */
-    double deadline;      /* ms */
+    GArray *cases;     /* a Sample for each run: the ratio that counts its cases, or else the percentile itself */
+    GPtrArray *runs;   /* the RunTimes of these runs; NULL for a run without arrivals */
+    PooledTimes *pool; /* NULL if some run lacks its histogram, as in the results of an earlier release */
+    GArray *longest;   /* for each run, a time (double) that none of its arrivals exceeds; infinite if it is unknown */
     bool has_other_cases; /* some histogram counts more or fewer cases than the ratio */
 } RowTimes;
 
@@ -35,13 +35,9 @@ void times_add_metric(Samples *samples, const char *name);
 /* The same for all that the scenario names. */
 void times_add_named_metrics(Samples *samples);
 
+/* within() is not exact if its limit splits a bucket.  Then this widens the interval of equal runs, which have so many
+ * cases in all.  Returns other estimates unchanged. */
+Estimate times_allow_for_guess(const Samples *samples, RowId row, const char *metric, Estimate share, double cases);
+
 /* SIM_NEVER if the row has no deadline. */
 SimTime row_deadline(const Samples *samples, RowId row);
-
-/* ---- a run that is not stored ---- */
-
-/* Like result_metric_row(), but also computes percentile() and within().  Without a value, all numbers are NaN. */
-MetricRow result_any_metric(const RunResult *result, const char *name);
-
-/* The share of the arrivals behind a percentile that take at most `limit` ms; 0 if there are none. */
-double result_share_within(const RunResult *result, const char *percentile, double limit);

@@ -9,7 +9,7 @@
 #include "report/stored/account.h"
 #include "report/stored/settings.h"
 #include "report/stored/work.h"
-#include "report/stored/written.h"
+#include "report/exposure/written.h"
 #include "report/summary/summary_private.h"
 
 enum { MAX_SECTIONS = 24 }; /* of one variant at one sweep point */

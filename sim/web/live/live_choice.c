@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "overlay/overlay.h"
-#include "report/stored/written.h"
+#include "report/exposure/written.h"
 #include "web/live/live_private.h"
 
 /* Values for keys that have no default, but that some kinds of overlays or protocols need. */

@@ -2,7 +2,7 @@
 /* What the reader of a report needs in place of the manual: definitions, and the statistical methods
  * (docs/details/statistics.md). */
 #include "experiment/sign_flip.h"
-#include "report/interval/validity.h"
+#include "report/stored/validity.h"
 #include "report/stored/headline.h"
 #include "report/stored/row_facts.h"
 #include "report/stored/settings.h"

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* How far the calls must stay below their timeouts, so that these are no hazard. */
-#include "report/interval/limits.h"
+#include "report/exposure/limits.h"
 #include "report/invented.h"
 #include "report/stored/settings.h"
 

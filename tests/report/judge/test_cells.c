@@ -298,22 +298,13 @@ static void equal_runs_show_no_interval(void)
 
 static void a_search_judges_single_runs(void)
 {
-    g_autoptr(Samples) samples = invent("overloaded_nodes: 0 1 0");
-    for (uint32_t first = 0; first < 3; first++)
-        g_assert_cmpint(overload_of_runs(samples, 0, 0, first, 1), ==, first == 1);
-
     static const MetricRow values[] = {
         { .name = "delivery_ratio", .value = 0.5, .numerator = 6, .denominator = 12 },
-        { .name = "missed_by_departure", .value = 4 },
-        { .name = "atomic_ratio", .value = 0.5, .numerator = 6, .denominator = 12 },
         { .name = "upload_use_max", .value = 1.6 },
         { .name = "overloaded_nodes", .value = 0 },
     };
     g_autoptr(RunResult) run = result_new();
     g_array_append_vals(run->metrics, values, G_N_ELEMENTS(values));
-    g_assert_cmpfloat(run_share_without_departures(run, "delivery_ratio"), ==, 6.0 / 8);
-    g_assert_cmpfloat(run_share_without_departures(run, "atomic_ratio"), ==, 0.5);
-    g_assert_true(isnan(run_share_without_departures(run, HEADLINE_OF_FAILURE)));
     g_assert_false(headline_differs_in_run(run));
     g_assert_cmpfloat(overload_peak_load(run), ==, 1.6);
     g_assert_true(overload_of_result(run));

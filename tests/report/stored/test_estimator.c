@@ -3,7 +3,7 @@
 #include "report/stored/estimator.h"
 
 #include "report/invented.h"
-#include "report/interval/validity.h"
+#include "report/stored/validity.h"
 
 #define T_2 4.302653 /* Student's t for 95 % and two degrees of freedom */
 

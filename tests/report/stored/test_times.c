@@ -2,7 +2,7 @@
 /* Times in stored results: which are lower bounds, the interval of the interruption, and the shares within a limit. */
 #include "report/described.h"
 #include "report/stored/final_losses.h"
-#include "report/interval/interruption_interval.h"
+#include "report/stored/interruption_interval.h"
 #include "report/stored/latencies.h"
 
 static const RowId last_row = { 1, 1 };
@@ -34,33 +34,44 @@ static void a_final_loss_must_exceed_its_error(void)
     }
 }
 
+#define ENDED_EARLY "; remark(topic) VALUES ('end')"
+
 static void the_end_of_a_run_cuts_times_off(void)
 {
     static const struct {
-        bool (*rule)(const char *metric, MetricLookup *value_of, const void *runs);
+        const char *metric, *results;
+        Bound bound;
+    } rows[] = {
+        { "completion_mean_ms", "completion_growing: 0.5", BOUND_NONE },
+        { "completion_mean_ms[c]", "completion_growing: 0; completion_growing[c]: 0.6", BOUND_BACKLOG },
+        { "latency_p99_ms", "completion_growing: 1", BOUND_NONE },
+        { "latency_p99_ms[w]", "delivery_ratio: 1; delivery_ratio[w]: 0.999" ENDED_EARLY, BOUND_PENDING },
+        { "latency_p99_ms", "delivery_ratio: 1" ENDED_EARLY, BOUND_NONE },
+        { "hops_mean", "delivery_ratio: 0.5" ENDED_EARLY, BOUND_NONE },
+        { "outage_ms", "recovered_share: 0.9", BOUND_UNENDED },
+        { "outage_ms", "recovered_share: 1", BOUND_NONE },
+        { "recovery_ms", "recovered_share: 0.5" ENDED_EARLY, BOUND_NONE },
+    };
+    EACH_ROW (row, rows) {
+        g_autoptr(Samples) samples = invent_last_row(row->results);
+        g_assert_cmpint(row_bound(samples, last_row, row->metric), ==, row->bound);
+    }
+}
+
+static void a_period_can_lack_its_end(void)
+{
+    static const struct {
         const char *metric, *results;
         bool holds;
     } rows[] = {
-        { time_is_growing, "completion_mean_ms", "completion_growing: 0.5", false },
-        { time_is_growing, "completion_mean_ms[c]", "completion_growing: 0; completion_growing[c]: 0.6", true },
-        { time_is_growing, "latency_p99_ms", "completion_growing: 1", false },
-        { time_omits_receivers, "latency_p99_ms[w]", "delivery_ratio: 1; delivery_ratio[w]: 0.999", true },
-        { time_omits_receivers, "latency_p99_ms", "delivery_ratio: 1", false },
-        { time_omits_receivers, "hops_mean", "delivery_ratio: 0.5", false },
-        { time_omits_receivers, "recovery_ms", "recovered_share: 0.5", false },
-        { time_is_unended, "outage_ms", "recovered_share: 0.9", true },
-        { time_is_unended, "outage_ms", "recovered_share: 1", false },
-        { time_is_unended, "recovery_ms", "recovered_share: 0.9", false },
-        { time_lacks_end, "recovery_ms", "recovered_share: 0.9", true },
-        { time_lacks_end, "recovery_ms", "recovered_share: 1", false },
-        { time_lacks_end, "interruption_ms", "interruption_open: 1", true },
-        { time_lacks_end, "interruption_ms", "interruption_open: 0", false },
-        { time_lacks_end, "latency_p99_ms", "delivery_ratio: 0.5", false },
+        { "recovery_ms", "recovered_share: 0.9", true },     { "recovery_ms", "recovered_share: 1", false },
+        { "interruption_ms", "interruption_open: 1", true }, { "interruption_ms", "interruption_open: 0", false },
+        { "latency_p99_ms", "delivery_ratio: 0.5", false },
     };
     EACH_ROW (row, rows) {
         g_autoptr(Samples) samples = invent_last_row(row->results);
         RunOfRow run = { samples, last_row, 0 };
-        g_assert_cmpint(row->rule(row->metric, metric_in_stored_run, &run), ==, row->holds);
+        g_assert_cmpint(time_lacks_end(row->metric, metric_in_stored_run, &run), ==, row->holds);
     }
 }
 
@@ -203,6 +214,7 @@ int main(int argc, char **argv)
     g_test_set_nonfatal_assertions();
     CASE(a_final_loss_must_exceed_its_error);
     CASE(the_end_of_a_run_cuts_times_off);
+    CASE(a_period_can_lack_its_end);
     CASE(a_lower_ratio_costs_its_share_of_the_failure);
     CASE(passing_damage_is_at_most_twice_the_worst_run);
     CASE(shares_count_the_latencies_up_to_the_limit);

@@ -1,14 +1,13 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-#include "report/interval/exposure.h"
+#include "report/exposure/exposure.h"
 
 #include <math.h>
 #include <string.h>
 
-#include "report/interval/chance.h"
-#include "report/interval/forwarding.h"
-#include "report/interval/limits.h"
-#include "report/stored/drawn_values.h"
-#include "report/stored/settings.h"
+#include "report/exposure/chance.h"
+#include "report/exposure/forwarding.h"
+#include "report/exposure/limits.h"
+#include "report/exposure/drawn_values.h"
 
 /* ---- metrics of the runs ---- */
 

@@ -4,7 +4,5 @@
 #include "report/interval/interval.h"
 #include "scenario/ini.h"
 
-#define RARELY_STOPPED 1e-4 /* a smaller share of publications that stop beside their source is ignored */
-
 /* Judges the merged sections of a scenario.  Of several node sets, the most fragile one counts.  `overlay` may be NULL. */
 Forwarding forwarding_of_setting(const Ini *setting, const Variant *overlay);

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* A limit is a hazard only if some run has reached half of it. */
 #pragma once
-#include "report/interval/exposure.h"
+#include "report/exposure/exposure.h"
 
 /* True if the key is a limit, and the stored metrics show that all runs stayed far from this value. */
 bool limit_is_far(const RunSet *runs, const Section *section, const Param *param, const char *text);

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-#include "report/stored/written.h"
+#include "report/exposure/written.h"
 
 #include <math.h>
 

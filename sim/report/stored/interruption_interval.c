@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-#include "report/interval/interruption_interval.h"
+#include "report/stored/interruption_interval.h"
 
 #include <math.h>
 
 #include "report/stored/headline.h"
 #include "report/stored/row_facts.h"
-#include "report/interval/validity.h"
+#include "report/stored/validity.h"
 
 enum { WORST_RUN_FACTOR = 2 };
 

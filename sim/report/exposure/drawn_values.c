@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-#include "report/stored/drawn_values.h"
+#include "report/exposure/drawn_values.h"
 
 #include <math.h>
 

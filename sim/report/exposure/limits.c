@@ -1,12 +1,11 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-#include "report/interval/limits.h"
+#include "report/exposure/limits.h"
 
 #include <math.h>
 
 #include "report/format/measure.h"
-#include "report/interval/chance.h"
-#include "report/stored/drawn_values.h"
-#include "report/stored/settings.h"
+#include "report/exposure/chance.h"
+#include "report/exposure/drawn_values.h"
 
 #define SAFETY_FACTOR 2
 

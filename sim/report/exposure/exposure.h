@@ -1,11 +1,13 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Finds the Exposure (interval.h) of some runs, whether they are stored or belong to a search. */
+/* Finds the Exposure (interval.h) of some runs. */
 #pragma once
 #include <math.h>
 
 #include "report/interval/interval.h"
-#include "report/stored/samples.h"
+#include "report/interval/sample.h"
+#include "report/format/measure.h"
 #include "scenario/ini.h"
+#include "scenario/titles.h"
 
 /* A failure that names its victims can still hit others in each run, if a node set, a group, a placement or a time is
  * random.  Only the run knows this.  It then ends the table `risk` with such a row. */

@@ -5,8 +5,8 @@
  * By default, a draw may decide the outcome of a whole run.  The other classes are the known exceptions. */
 #pragma once
 #include "registry/plugins.h"
-#include "report/interval/exposure.h"
-#include "report/stored/written.h"
+#include "report/exposure/exposure.h"
+#include "report/exposure/written.h"
 
 /* A set of these has the type `unsigned`. */
 typedef enum {

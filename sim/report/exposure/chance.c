@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-#include "report/interval/chance.h"
+#include "report/exposure/chance.h"
 
 #include <math.h>
 #include <string.h>
@@ -9,10 +9,9 @@
 #include "failure/link_cut.h"
 #include "model/route.h"
 #include "registry.h"
-#include "report/interval/limits.h"
-#include "report/stored/drawn_values.h"
-#include "report/stored/settings.h"
-#include "report/stored/written.h"
+#include "report/exposure/limits.h"
+#include "report/exposure/drawn_values.h"
+#include "report/exposure/written.h"
 #include "scenario/sets/sets.h"
 
 typedef struct {

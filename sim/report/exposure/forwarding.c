@@ -1,12 +1,11 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-#include "report/interval/forwarding.h"
+#include "report/exposure/forwarding.h"
 
 #include <math.h>
 
-#include "report/interval/chance.h"
-#include "report/stored/drawn_values.h"
-#include "report/stored/settings.h"
-#include "report/stored/written.h"
+#include "report/exposure/chance.h"
+#include "report/exposure/drawn_values.h"
+#include "report/exposure/written.h"
 
 /* The nodes that share their values of the protocol's keys. */
 typedef struct {
