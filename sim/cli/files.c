@@ -136,6 +136,11 @@ Plan *files_plan(char *const *paths, const char *const *overrides, GError **erro
         g_printerr("note: %s\n", (char *)notes->pdata[i]);
     for (char *const *path = paths; paths[1] && *path; path++)
         outputs_protect(*path);
+
+    const LineMap *map = faults_line_map(plan->faults);
+    g_autoptr(GList) included = map ? line_map_files(map) : NULL;
+    for (const GList *file = included; file; file = file->next)
+        outputs_protect(file->data);
     return plan;
 }
 

@@ -7,7 +7,7 @@
 #include "cli/print.h"
 #include "cli/simulate.h"
 #include "core/duration.h"
-#include "core/file.h"
+#include "core/line_map.h"
 #include "experiment/settings.h"
 #include "experiment/version.h"
 #include "experiment/workers/budget.h"
@@ -86,13 +86,13 @@ static void override_add(char ***overrides, const char *setting)
 
 /* Errors in the added variants cite lines that the file does not have.  This looks for them in the file itself, and
  * replaces *error if it finds any. */
-static void errors_relocate(const char *bytes, gsize length, const char *path, char *const *overrides, GError **error)
+static void errors_relocate(const char *path, char *const *overrides, GError **error)
 {
     g_auto(GStrv) on_sockets = g_strdupv((char **)overrides);
     override_add(&on_sockets, "scenario.run-on=sockets");
 
     GError *located = NULL;
-    plan_free(plan_parse(bytes, length, path, (const char *const *)on_sockets, &located));
+    plan_free(plan_read(path, (const char *const *)on_sockets, &located));
     if (located) {
         g_clear_error(error);
         g_propagate_error(error, located);
@@ -103,10 +103,12 @@ static Plan *read_plan(const char *path, char *const *overrides, GError **error)
 {
     g_autofree char *bytes = NULL;
     gsize length;
-    if (!file_read(path, &bytes, &length, error)) return NULL;
+    g_autoptr(LineMap) map = NULL;
+    if (!plan_file_read(path, &bytes, &length, &map, error)) return NULL;
     g_autofree char *whole = with_measured_variants(bytes, length, path);
-    Plan *plan = plan_parse(whole, strlen(whole), path, (const char *const *)overrides, error);
-    if (!plan && strlen(whole) > length) errors_relocate(bytes, length, path, overrides, error);
+    Plan *plan = plan_parse_with(faults_new_mapped(path, map), whole, strlen(whole), path,
+                                 (const char *const *)overrides, error);
+    if (!plan && strlen(whole) > length) errors_relocate(path, overrides, error);
     return plan;
 }
 

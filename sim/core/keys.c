@@ -94,27 +94,26 @@ char *faults_place(const Faults *faults, int line)
     if (!faults->map) return g_strdup_printf("%s:%d", faults->file, line);
 
     LineOrigin origin = line_map_find(faults->map, line, NULL, NULL);
-    return g_strdup_printf("%s:%d", line_map_path(faults->map, origin.variant), origin.line);
+    return g_strdup_printf("%s:%d", origin.path, origin.line);
 }
 
-/* Returns an empty list for the same file. */
-static Faults *faults_new_like(const Faults *model)
+Faults *faults_new_mapped(const char *file, LineMap *map)
 {
-    Faults *faults = faults_new(model->file);
-    faults_set_line_map(faults, model->map);
+    Faults *faults = faults_new(file);
+    faults_set_line_map(faults, map);
     return faults;
 }
 
 Faults *faults_warnings(Faults *faults)
 {
-    if (!faults->warnings) faults->warnings = faults_new_like(faults);
+    if (!faults->warnings) faults->warnings = faults_new_mapped(faults->file, faults->map);
     return faults->warnings;
 }
 
 Faults *faults_notes(Faults *faults)
 {
     if (!faults->notes)
-        faults->notes = faults_new_like(faults);
+        faults->notes = faults_new_mapped(faults->file, faults->map);
     return faults->notes;
 }
 
@@ -154,10 +153,10 @@ static void add(Faults *faults, int line, const char *section, const char *key, 
     faults->reports++;
 
     bool is_mapped = faults->map && line;
-    LineOrigin named = is_mapped ? line_map_find(faults->map, line, section, key) : (LineOrigin){ 0, line, section, key };
-    const char *file = is_mapped ? line_map_path(faults->map, named.variant) : faults->file;
+    LineOrigin named = is_mapped ? line_map_find(faults->map, line, section, key)
+                                 : (LineOrigin){ 0, line, section, key, faults->file };
     if (faults->of_command) g_string_printf(text, "%s: ", faults->file);
-    else if (line) g_string_printf(text, "%s:%d: ", file, named.line);
+    else if (line) g_string_printf(text, "%s:%d: ", named.path, named.line);
     else g_string_assign(text, "--set: ");
     gsize place = text->len;
     if (named.section && !faults->of_command) g_string_append_printf(text, "[%s] ", named.section);

@@ -14,6 +14,7 @@ struct LineMap {
     GStringChunk *strings;
     GArray *paths;          /* of const char *, ended by NULL */
     GPtrArray *of_variants; /* the path of each variant */
+    GHashTable *files;      /* set of the paths of all origins */
     GArray *lines;          /* of MappedLine, by the number of the line */
     guint preferred;
 };
@@ -29,6 +30,7 @@ LineMap *line_map_new(void)
     *map = (LineMap){ .strings = g_string_chunk_new(1024),
                       .paths = g_array_new(TRUE, FALSE, sizeof(const char *)),
                       .of_variants = g_ptr_array_new(),
+                      .files = g_hash_table_new(NULL, NULL),
                       .lines = g_array_new(FALSE, TRUE, sizeof(MappedLine)),
                       .preferred = ANY_VARIANT };
     g_array_set_clear_func(map->lines, mapped_line_clear);
@@ -45,6 +47,7 @@ static void line_map_clear(gpointer data)
     LineMap *map = data;
     g_array_unref(map->lines);
     g_ptr_array_unref(map->of_variants);
+    g_hash_table_unref(map->files);
     g_array_unref(map->paths);
     g_string_chunk_free(map->strings);
 }
@@ -80,6 +83,8 @@ void line_map_add(LineMap *map, int line, const char *section, LineOrigin origin
 
     origin.section = intern(map, origin.section);
     origin.key = intern(map, origin.key);
+    origin.path = origin.path ? intern(map, origin.path) : map->of_variants->pdata[origin.variant];
+    g_hash_table_add(map->files, (gpointer)origin.path);
     g_array_append_val(mapped->origins, origin);
 }
 
@@ -97,8 +102,10 @@ static LineOrigin preferred_origin(const LineMap *map, const GArray *origins)
 LineOrigin line_map_find(const LineMap *map, int line, const char *section, const char *key)
 {
     const MappedLine *mapped = (guint)line < map->lines->len ? &g_array_index(map->lines, MappedLine, line) : NULL;
-    if (!mapped || !mapped->origins)
-        return (LineOrigin){ map->preferred < map->of_variants->len ? map->preferred : 0, 1, section, key };
+    if (!mapped || !mapped->origins) {
+        guint variant = map->preferred < map->of_variants->len ? map->preferred : 0;
+        return (LineOrigin){ variant, 1, section, key, map->of_variants->pdata[variant] };
+    }
 
     LineOrigin origin = preferred_origin(map, mapped->origins);
     bool is_renamed = g_strcmp0(section, mapped->section) == 0 && g_strcmp0(section, origin.section) != 0;
@@ -109,9 +116,9 @@ LineOrigin line_map_find(const LineMap *map, int line, const char *section, cons
     return origin;
 }
 
-const char *line_map_path(const LineMap *map, guint variant)
+GList *line_map_files(const LineMap *map)
 {
-    return map->of_variants->pdata[variant];
+    return g_hash_table_get_keys(map->files);
 }
 
 const char *const *line_map_paths(const LineMap *map)

@@ -13,6 +13,7 @@ typedef struct {
     int line;            /* in the file of that variant */
     const char *section; /* the user's title of the section */
     const char *key;     /* the user's name of the key; NULL for the title of a section */
+    const char *path;    /* of the file; line_map_add() takes NULL for that of the variant */
 } LineOrigin;
 
 LineMap *line_map_new(void);
@@ -34,15 +35,19 @@ void line_map_prefer(LineMap *map, guint variant);
  * given ones, which may be NULL, unless these are the generated names. */
 LineOrigin line_map_find(const LineMap *map, int line, const char *section, const char *key);
 
-const char *line_map_path(const LineMap *map, guint variant);
-
-/* Returns each path once, ended by NULL.  The map owns them. */
+/* Returns the path of each variant once, ended by NULL.  The map owns them. */
 const char *const *line_map_paths(const LineMap *map);
+
+/* Returns the paths of all origins, included files too.  Free the list, but not the paths. */
+GList *line_map_files(const LineMap *map);
 
 /* ---- keys.c ---- */
 
 /* Makes the errors, warnings and notes name the origins of their lines.  Call it before the first is added. */
 void faults_set_line_map(Faults *faults, LineMap *map);
+
+/* Like faults_new(), with such a map, which may be NULL. */
+Faults *faults_new_mapped(const char *file, LineMap *map);
 
 /* Returns NULL unless the scenario is generated. */
 LineMap *faults_line_map(const Faults *faults);

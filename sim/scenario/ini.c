@@ -297,17 +297,29 @@ char *ini_text(const char *bytes, gsize length, Faults *faults)
     return NULL;
 }
 
-Ini *ini_parse(const char *bytes, gsize length, Faults *faults)
+char **ini_lines(const char *text)
 {
     static const char byte_order_mark[] = "\xEF\xBB\xBF";
+    char **lines = g_strsplit(g_str_has_prefix(text, byte_order_mark) ? text + 3 : text, "\n", -1);
+    for (char **line = lines; *line; line++) (*line)[strcspn(*line, "\r")] = '\0';
+    return lines;
+}
+
+int ini_comment_start(char *const *lines, int line)
+{
+    while (line > 1 && lines[line - 2][strspn(lines[line - 2], " \t")] == '#') line--;
+    return line;
+}
+
+Ini *ini_parse(const char *bytes, gsize length, Faults *faults)
+{
     g_autofree char *copy = ini_text(bytes, length, faults);
     if (!copy) return NULL;
-    g_auto(GStrv) lines = g_strsplit(g_str_has_prefix(copy, byte_order_mark) ? copy + 3 : copy, "\n", -1);
+    g_auto(GStrv) lines = ini_lines(copy);
     g_autoptr(Ini) lost = ini_new();
     Ini *text = ini_new();
     Reader reader = { .faults = faults, .text = text, .lost = lost };
     for (guint i = 0; lines[i]; i++) {
-        lines[i][strcspn(lines[i], "\r")] = '\0';
         reader.line = (int)i + 1;
         read_line(&reader, lines[i]);
     }

@@ -82,5 +82,11 @@ bool ini_has_kind(const Ini *text, const char *kind);
  * the result with keys_free(). */
 Keys *section_keys(const Section *section, Faults *faults, const char *directory);
 
+/* Splits a text into lines, without their ends and a byte order mark.  Free them with g_strfreev(). */
+char **ini_lines(const char *text);
+
+/* Returns the number of the first line of the comment directly above a line; `line` if there is none. */
+int ini_comment_start(char *const *lines, int line);
+
 /* Returns the value of a line `key = value`, without its comment.  Free it. */
 char *ini_line_value(const char *line);

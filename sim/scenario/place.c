@@ -28,7 +28,7 @@ char *plan_place(const Plan *plan, uint32_t variant, int line)
     line_map_prefer(map, variant);
     LineOrigin origin = line_map_find(map, line, NULL, NULL);
     line_map_prefer(map, ANY_VARIANT);
-    return g_strdup_printf("%s:%d", line_map_path(map, origin.variant), origin.line);
+    return g_strdup_printf("%s:%d", origin.path, origin.line);
 }
 
 char *plan_row_text(const Plan *plan, uint32_t index)

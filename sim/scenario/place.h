@@ -3,7 +3,8 @@
 #pragma once
 #include "scenario/plan.h"
 
-/* Returns the files that the plan joins, ended by NULL; NULL for a plan of one file.  The plan owns them. */
+/* Returns the files that the plan joins, ended by NULL, but not those that they include.  NULL for a plan of one file
+ * without `include`.  The plan owns them. */
 const char *const *plan_joined_files(const Plan *plan);
 
 /* Returns the path of the scenario, or those of all its files.  Free the text. */

@@ -91,8 +91,9 @@ Plan *plan_parse_stored(const char *text, const char *path, const char *const *o
 /* Like plan_parse(), but collects the errors in `faults`, which it takes over. */
 Plan *plan_parse_with(Faults *faults, const char *bytes, gsize length, const char *path, const char *const *overrides,
                       GError **error);
-/* Reads the bytes that plan_read() parses, like file_read(). */
-bool plan_file_read(const char *path, char **bytes, gsize *length, GError **error);
+/* Reads the bytes that plan_read() parses, like include_read(). */
+struct LineMap;
+bool plan_file_read(const char *path, char **bytes, gsize *length, struct LineMap **map, GError **error);
 /* Returns the key `label` of a variant, or else its name.  Options, sections and JSON use Plan.variants. */
 const char *plan_variant_label(const Plan *plan, uint32_t variant);
 

@@ -68,7 +68,7 @@ static Finding with_origin(const Findings *findings, Finding line)
     line.written_line = line.line;
     if (findings->map && line.line) {
         LineOrigin origin = line_map_find(findings->map, line.line, NULL, NULL);
-        line.file = line_map_path(findings->map, origin.variant);
+        line.file = origin.path;
         line.written_line = origin.line;
     }
     return line;

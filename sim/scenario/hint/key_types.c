@@ -102,8 +102,9 @@ static KeyType type_of(const Draft *draft, const char *override)
 /* Reads one file, or the joined text of several. */
 static bool read_text(char *const *paths, const char *const *overrides, char **bytes, gsize *length, GError **error)
 {
+    g_autoptr(LineMap) unused = NULL;
     if (!paths[1])
-        return plan_file_read(paths[0], bytes, length, error);
+        return plan_file_read(paths[0], bytes, length, &unused, error);
 
     /* Only these can settle a conflict between the files.  The others may be meant for the sweep. */
     g_autoptr(GPtrArray) of_scenario = g_ptr_array_new();

@@ -186,11 +186,12 @@ static void write_equal(Join *join, const Param *param, const GArray *lines)
     for (guint i = 1; i < lines->len && !is_overridden(join, param->name); i++) {
         const Written *line = &g_array_index(lines, Written, i);
         g_autofree char *other = point_value(param, line->entry->value);
+        g_autofree char *place = faults_place(first->file->errors, first->entry->line);
         if (!g_str_equal(value, other))
             faults_add(line->file->errors, line->entry->line, "scenario", param->name,
-                       "'%s' conflicts with '%s' in %s:%d, because all runs share this key; make the values equal, or "
+                       "'%s' conflicts with '%s' in %s, because all runs share this key; make the values equal, or "
                        "remove one of the lines",
-                       line->entry->value, first->entry->value, first->file->path, first->entry->line);
+                       line->entry->value, first->entry->value, place);
     }
 }
 

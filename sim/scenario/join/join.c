@@ -3,9 +3,9 @@
 
 #include "core/error.h"
 #include "core/fault.h"
-#include "core/file.h"
 #include "core/path.h"
 #include "scenario/hint/hint.h"
+#include "scenario/join/include.h"
 #include "scenario/join/join_private.h"
 #include "scenario/place.h"
 #include "scenario/replications.h"
@@ -13,19 +13,11 @@
 /* ---- reading ---- */
 
 /* Like plan_file_read(): banyan.run() in Python passes the text of each file in a variable with its number. */
-static bool read_bytes(const char *path, guint number, char **bytes, gsize *length, GError **error)
+static const char *source_of(const char *path, guint number)
 {
     g_autofree char *variable = g_strdup_printf("BANYAN_SCENARIO_FROM_%u", number);
     const char *from = g_getenv(variable);
-    return file_read(from && *from ? from : path, bytes, length, error);
-}
-
-static char **lines_of(const char *text)
-{
-    char **lines = g_strsplit(text, "\n", -1);
-    for (char **line = lines; *line; line++)
-        (*line)[strcspn(*line, "\r")] = '\0';
-    return lines;
+    return from && *from ? from : path;
 }
 
 /* Checks the titles, keys and kinds.  The values are checked in the joined text. */
@@ -33,14 +25,15 @@ static bool file_parse(JoinFile *file, guint number, const char *const *override
 {
     g_autofree char *absolute = path_absolute(file->path, NULL);
     file->directory = g_path_get_dirname(absolute);
-    file->errors = faults_new(file->path);
-    file->notes = faults_new(file->path);
 
     g_autofree char *bytes = NULL;
     gsize length;
-    if (!read_bytes(file->path, number, &bytes, &length, error))
+    g_autoptr(LineMap) map = NULL;
+    if (!include_read(file->path, source_of(file->path, number), &bytes, &length, &map, error))
         return false;
 
+    file->errors = faults_new_mapped(file->path, map);
+    file->notes = faults_new_mapped(file->path, map);
     g_autofree char *text = ini_text(bytes, length, file->errors);
     Ini *ini = text ? ini_parse(text, strlen(text), file->errors) : NULL;
     if (!ini) {
@@ -50,7 +43,7 @@ static bool file_parse(JoinFile *file, guint number, const char *const *override
     }
 
     correct_file(ini, file->errors);
-    file->lines = lines_of(text);
+    file->lines = ini_lines(text);
     file->layers = layers_read(ini, overrides, file->errors);
     file->has_variants = ini_section(ini, section_kind("variant"), file->layers->variants[0]) != NULL;
 
@@ -85,12 +78,12 @@ static bool has_no_errors(const Join *join, GError **error)
 static void refuse_equal_name(const JoinVariant *variant, const JoinVariant *earlier)
 {
     const JoinFile *file = variant->file;
+    g_autofree char *place = faults_place(earlier->file->errors, earlier->own ? earlier->own->line : 1);
     if (path_is_same_file(file->path, earlier->file->path))
         faults_add(file->errors, 1, NULL, NULL, "this file is named twice; name it once, or copy and edit it");
     else
         faults_add(file->errors, variant->own ? variant->own->line : 1, variant->own ? variant->own->title : NULL, NULL,
-                   "%s:%d also gives a variant '%s'; rename one of the files", earlier->file->path,
-                   earlier->own ? earlier->own->line : 1, variant->name);
+                   "%s also gives a variant '%s'; rename one of the files", place, variant->name);
 }
 
 static JoinVariant variant_new(const JoinFile *file, uint32_t index)
@@ -261,8 +254,7 @@ Plan *join_plan(char *const *paths, const char *const *overrides, GPtrArray *not
     if (notes)
         g_ptr_array_extend_and_steal(notes, g_steal_pointer(&joined.notes));
 
-    Faults *faults = faults_new(joined.path);
-    faults_set_line_map(faults, joined.map);
+    Faults *faults = faults_new_mapped(joined.path, joined.map);
     Plan *plan = plan_parse_with(faults, joined.text, strlen(joined.text), joined.path, overrides, error);
     if (!plan)
         return NULL;

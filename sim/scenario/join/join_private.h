@@ -86,6 +86,9 @@ char **join_moved_axis(PathMove move, guint axis, bool *has_path);
 /* May return NULL. */
 const Param *join_axis_param(const Layers *layers, guint axis);
 
+/* export.c: returns the lines of a scenario with all its paths changed.  Free them with g_strfreev(). */
+char **join_moved_lines(const char *text, const char *from, const char *to);
+
 /* ---- plugin_paths.c ---- */
 
 /* True if the section's kind is from a plug-in that looks for files next to the scenario, which is in `directory`. */

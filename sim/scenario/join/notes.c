@@ -21,10 +21,11 @@ static bool note_if_renamed(const Join *join, const JoinVariant *variant, const 
 
         compared++;
         if (join_sections_equal(join, variant->file, failure, earlier->file, other)) {
+            g_autofree char *place = faults_place(earlier->file->errors, other->line);
             faults_add(variant->file->notes, failure->line, failure->title, NULL,
-                       "equals [%s] in %s:%d, but another name draws other random nodes and times; use one name to "
+                       "equals [%s] in %s, but another name draws other random nodes and times; use one name to "
                        "compare under the same failures",
-                       other->title, earlier->file->path, other->line);
+                       other->title, place);
             return true;
         }
     }

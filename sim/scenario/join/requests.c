@@ -58,9 +58,9 @@ void join_write_first_of_each(Join *join, const char *kind)
                 g_hash_table_insert(owners, (gpointer)section->name, (gpointer)file);
                 write_section(join, file, section);
             } else if (!join_sections_equal(join, owner, first, file, section)) {
+                g_autofree char *place = faults_place(owner->errors, first->line);
                 faults_add(file->notes, section->line, section->title, NULL,
-                           "has no effect, because %s:%d has this name too; rename it to get both", owner->path,
-                           first->line);
+                           "has no effect, because %s has this name too; rename it to get both", place);
             }
         }
     }

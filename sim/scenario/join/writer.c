@@ -30,7 +30,14 @@ void join_write_key(Join *join, const char *key, const char *value)
 
 void join_mark(Join *join, guint variant, const Section *section, const Entry *entry)
 {
-    LineOrigin origin = { variant, entry ? entry->line : section->line, section->title, entry ? entry->key : NULL };
+    LineOrigin origin = { variant, entry ? entry->line : section->line, section->title, entry ? entry->key : NULL, NULL };
+    const LineMap *included = faults_line_map(join->variants[variant].file->errors);
+    if (included) {
+        LineOrigin written = line_map_find(included, origin.line, NULL, NULL);
+        origin.line = written.line;
+        origin.path = written.path;
+    }
+
     line_map_add(join->map, join->line, join->section, origin);
 }
 
@@ -45,19 +52,10 @@ char *join_quoted(const char *key, const char *value)
     return g_strconcat("\"", inner, "\"", NULL);
 }
 
-static bool is_comment(const char *line)
-{
-    return line[strspn(line, " \t")] == '#';
-}
-
 char *join_comment_above(const JoinFile *file, int line)
 {
-    int first = line;
-    while (first > 1 && is_comment(file->lines[first - 2]))
-        first--;
-
     GString *comment = g_string_new("");
-    for (int above = first; above < line; above++) {
+    for (int above = ini_comment_start(file->lines, line); above < line; above++) {
         g_autofree char *text = g_strstrip(g_strdup(file->lines[above - 1]));
         g_string_append_printf(comment, "%s\n", text);
     }

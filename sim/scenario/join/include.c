@@ -1,0 +1,290 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "scenario/join/include.h"
+
+#include <string.h>
+
+#include "core/error.h"
+#include "core/fault.h"
+#include "core/file.h"
+#include "core/path.h"
+#include "core/spelling.h"
+#include "scenario/inputs.h"
+#include "scenario/join/join_private.h"
+#include "scenario/nodes/make.h"
+
+#define KEY "include"
+
+enum { MOST_FILES = 1000 };
+
+typedef struct {
+    char *path;      /* for messages */
+    char *directory; /* absolute */
+    char **lines;
+    Ini *ini;
+    Faults *errors;
+    bool is_open; /* the files that it includes are being read */
+} SourceFile;
+
+typedef struct {
+    const SourceFile *file;
+    int number;
+} SourceLine;
+
+typedef struct {
+    GPtrArray *files; /* of SourceFile; the scenario is the first */
+    GArray *lines;    /* of SourceLine.  In `merged`, the line of a section or entry is an index in this array */
+    Ini *merged;
+} Inclusion;
+
+static void source_file_free(gpointer data)
+{
+    SourceFile *file = data;
+    g_free(file->path);
+    g_free(file->directory);
+    g_strfreev(file->lines);
+    ini_free(file->ini);
+    faults_free(file->errors);
+    g_free(file);
+}
+
+static void inclusion_clear(Inclusion *inclusion)
+{
+    ini_free(inclusion->merged);
+    g_array_unref(inclusion->lines);
+    g_ptr_array_unref(inclusion->files);
+}
+G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(Inclusion, inclusion_clear)
+
+/* ---- reading ---- */
+
+static SourceFile *file_parse(Inclusion *inclusion, const char *path, const char *bytes, gsize length)
+{
+    g_autofree char *absolute = path_absolute(path, NULL);
+    SourceFile *file = g_new(SourceFile, 1);
+    *file =
+        (SourceFile){ .path = g_strdup(path), .directory = g_path_get_dirname(absolute), .errors = faults_new(path) };
+    g_ptr_array_add(inclusion->files, file);
+
+    g_autofree char *text = ini_text(bytes, length, file->errors);
+    file->lines = ini_lines(text ? text : "");
+    file->ini = text ? ini_parse(text, strlen(text), file->errors) : ini_new();
+    return file;
+}
+
+static const Entry *include_of(const SourceFile *file)
+{
+    return ini_entry(file->ini, "scenario", NULL, KEY);
+}
+
+static int line_add(Inclusion *inclusion, const SourceFile *file, int number)
+{
+    g_array_append_vals(inclusion->lines, &(SourceLine){ file, number }, 1);
+    return (int)inclusion->lines->len - 1;
+}
+
+static void merge_section(Inclusion *inclusion, const SourceFile *file, const Section *from)
+{
+    Section *to = ini_section(inclusion->merged, from->type, from->name);
+    if (!to || !from->type) {
+        to = ini_add(inclusion->merged, from);
+        to->line = line_add(inclusion, file, from->line);
+    }
+
+    for (guint i = 0; i < from->entries->len; i++) {
+        Entry entry = *entry_at(from, i);
+        if (entry_at(from, i) == include_of(file))
+            continue;
+
+        entry.line = line_add(inclusion, file, entry.line);
+        entry.layer = LAYER_VARIANT;
+        Entry *earlier = section_entry(to, entry.key);
+        if (earlier)
+            *earlier = entry;
+        else
+            g_array_append_val(to->entries, entry);
+    }
+}
+
+/* A file changes the earlier ones as a variant changes a file. */
+static void merge_file(Inclusion *inclusion, const SourceFile *file)
+{
+    for (guint i = 0; i < file->ini->sections->len; i++)
+        merge_section(inclusion, file, file->ini->sections->pdata[i]);
+
+    const GPtrArray *sections = inclusion->merged->sections;
+    for (guint i = 0; i < sections->len; i++)
+        if (((const Section *)sections->pdata[i])->type)
+            layers_prune(inclusion->merged, sections->pdata[i], LAYER_VARIANT);
+
+    for (guint i = 0; i < sections->len; i++) {
+        GArray *entries = ((const Section *)sections->pdata[i])->entries;
+        for (guint k = 0; k < entries->len; k++)
+            g_array_index(entries, Entry, k).layer = LAYER_FILE;
+    }
+}
+
+static const SourceFile *file_find(const Inclusion *inclusion, const char *path)
+{
+    for (guint i = 0; i < inclusion->files->len; i++) {
+        const SourceFile *file = inclusion->files->pdata[i];
+        if (path_is_same_file(file->path, path))
+            return file;
+    }
+    return NULL;
+}
+
+static void take_file(Inclusion *inclusion, SourceFile *file);
+
+/* A file counts only where it is first included, so it cannot undo the changes of the files between. */
+static void take_included(Inclusion *inclusion, const SourceFile *by, const char *name)
+{
+    g_autofree char *absolute = path_typed(name, by->directory);
+    g_autofree char *current = g_get_current_dir();
+    const char *path = g_path_is_absolute(by->path) ? absolute : inputs_name(absolute, current);
+    int line = include_of(by)->line;
+
+    const SourceFile *known = file_find(inclusion, path);
+    if (known && known->is_open)
+        faults_add(by->errors, line, "scenario", KEY, "%s would include itself; remove '%s' here", known->path, name);
+    if (known)
+        return;
+
+    g_autofree char *bytes = NULL;
+    gsize length;
+    g_autoptr(GError) error = NULL;
+    if (inclusion->files->len > MOST_FILES)
+        faults_add(by->errors, line, "scenario", KEY, "more than %d included files; use fewer", MOST_FILES);
+    else if (!file_read(path, &bytes, &length, &error))
+        faults_add(by->errors, line, "scenario", KEY, "%s; write the path from the directory of this file",
+                   error->message);
+    else
+        take_file(inclusion, file_parse(inclusion, path, bytes, length));
+}
+
+static void take_file(Inclusion *inclusion, SourceFile *file)
+{
+    /* As it is typed, because the quotes of a name protect its commas. */
+    g_autofree char *list = include_of(file) ? ini_line_value(file->lines[include_of(file)->line - 1]) : NULL;
+    g_auto(GStrv) names = list && *list ? split_unquoted(list, ',') : NULL;
+
+    file->is_open = true;
+    for (char **name = names; name && *name; name++)
+        if (**name)
+            take_included(inclusion, file, *name);
+    file->is_open = false;
+
+    merge_file(inclusion, file);
+}
+
+static bool has_no_errors(const Inclusion *inclusion, GError **error)
+{
+    g_autoptr(GString) all = g_string_new("");
+    for (guint i = 0; i < inclusion->files->len; i++) {
+        g_autofree char *text = faults_text(((const SourceFile *)inclusion->files->pdata[i])->errors);
+        g_string_append_printf(all, "%s%s", all->len && *text ? "\n" : "", text);
+    }
+    return !all->len || error_set(error, SIM_ERROR_SCENARIO, "%s", all->str);
+}
+
+/* ---- writing ---- */
+
+static int first_title_line(const SourceFile *file)
+{
+    return ((const Section *)file->ini->sections->pdata[0])->line;
+}
+
+/* Appends a line with the comment above it.  The opening comment of a file is not that of its first section. */
+static void add_commented(GArray *text, const Inclusion *inclusion, int index)
+{
+    SourceLine line = g_array_index(inclusion->lines, SourceLine, index);
+    int first =
+        line.number == first_title_line(line.file) ? line.number : ini_comment_start(line.file->lines, line.number);
+    for (; first <= line.number; first++)
+        g_array_append_vals(text, &(SourceLine){ line.file, first }, 1);
+}
+
+/* Returns the lines (SourceLine) of the whole text.  An empty line has no file. */
+static GArray *arrange_lines(const Inclusion *inclusion)
+{
+    const SourceFile *scenario = inclusion->files->pdata[0];
+    GArray *text = g_array_new(FALSE, FALSE, sizeof(SourceLine));
+    for (int number = 1; number < first_title_line(scenario); number++)
+        g_array_append_vals(text, &(SourceLine){ scenario, number }, 1);
+
+    for (guint i = 0; i < inclusion->merged->sections->len; i++) {
+        const Section *section = inclusion->merged->sections->pdata[i];
+        if (i)
+            g_array_append_vals(text, &(SourceLine){ 0 }, 1);
+
+        add_commented(text, inclusion, section->line);
+        for (guint k = 0; k < section->entries->len; k++)
+            add_commented(text, inclusion, entry_at(section, k)->line);
+    }
+    return text;
+}
+
+/* Returns the text, with relative paths that start at the scenario.  Free it. */
+static char *write_lines(const Inclusion *inclusion, const GArray *arranged)
+{
+    g_auto(GStrv) lines = g_new0(char *, arranged->len + 2);
+    for (guint i = 0; i < arranged->len; i++) {
+        SourceLine line = g_array_index(arranged, SourceLine, i);
+        lines[i] = g_strdup(line.file ? line.file->lines[line.number - 1] : "");
+    }
+    lines[arranged->len] = g_strdup("");
+
+    /* Only the whole text shows which keys take paths, because another file can choose their kind. */
+    g_autofree char *text = g_strjoinv("\n", lines);
+    const char *directory = ((const SourceFile *)inclusion->files->pdata[0])->directory;
+    for (guint f = 1; f < inclusion->files->len; f++) {
+        const SourceFile *file = inclusion->files->pdata[f];
+        g_auto(GStrv) moved =
+            g_str_equal(file->directory, directory) ? NULL : join_moved_lines(text, file->directory, directory);
+        for (guint i = 0; moved && i < arranged->len; i++)
+            if (g_array_index(arranged, SourceLine, i).file == file) {
+                g_free(lines[i]);
+                lines[i] = g_strdup(moved[i]);
+            }
+    }
+    return g_strjoinv("\n", lines);
+}
+
+static LineMap *map_lines(const char *path, const GArray *arranged)
+{
+    LineMap *map = line_map_new();
+    line_map_add_variant(map, path);
+    for (guint i = 0; i < arranged->len; i++) {
+        SourceLine line = g_array_index(arranged, SourceLine, i);
+        if (line.file)
+            line_map_add(map, (int)i + 1, NULL, (LineOrigin){ .line = line.number, .path = line.file->path });
+    }
+    return map;
+}
+
+bool include_read(const char *path, const char *from, char **bytes, gsize *length, LineMap **map, GError **error)
+{
+    *map = NULL;
+    if (!file_read(from, bytes, length, error))
+        return false;
+
+    g_auto(Inclusion) inclusion = { g_ptr_array_new_with_free_func(source_file_free),
+                                    g_array_new(FALSE, FALSE, sizeof(SourceLine)), ini_new() };
+    SourceFile *scenario = file_parse(&inclusion, path, *bytes, *length);
+    if (!include_of(scenario))
+        return true;
+
+    /* The text begins with the scenario's own section, because an error without a line names the first. */
+    const Section *own = ini_section(scenario->ini, section_kind("scenario"), NULL);
+    ini_add(inclusion.merged, own)->line = line_add(&inclusion, scenario, own->line);
+    take_file(&inclusion, scenario);
+
+    g_clear_pointer(bytes, g_free);
+    if (!has_no_errors(&inclusion, error))
+        return false;
+
+    g_autoptr(GArray) arranged = arrange_lines(&inclusion);
+    *bytes = write_lines(&inclusion, arranged);
+    *length = strlen(*bytes);
+    *map = map_lines(path, arranged);
+    return true;
+}
