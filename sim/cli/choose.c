@@ -5,6 +5,7 @@
 #include "core/duration.h"
 #include "report/judge/causes.h"
 #include "report/format/layout.h"
+#include "scenario/own/requested.h"
 
 #define LONG_SEARCH_S 30.0 /* a longer search is announced with its estimate */
 
@@ -128,6 +129,7 @@ static bool retry_as_burst(const char *path, const Choice *as_stream, const Expe
 
 static bool run(char **arguments, GError **error)
 {
+    requested_by_option(&metric);
     Experiment experiment;
     g_auto(GStrv) overrides = NULL;
     if (!question_begin(&experiment, &overrides, error))

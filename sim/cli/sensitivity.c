@@ -19,6 +19,7 @@
 #include "analysis/sensitivity/sensitivity_picture.h"
 #include "report/stored/settings.h"
 #include "scenario/metrics.h"
+#include "scenario/own/requested.h"
 
 /* The most replications of the scenario itself: if there is nothing to choose, and to find what `run` would
  * describe. */
@@ -222,6 +223,7 @@ static void print_answer(const Sensitivity *sensitivity, const char *figure)
 
 static bool run(char **arguments, GError **error)
 {
+    requested_by_option(&metric);
     Experiment experiment;
     g_auto(GStrv) overrides = NULL;
     if (!question_begin(&experiment, &overrides, error))

@@ -7,6 +7,7 @@
 
 #include <string.h>
 
+enum { FEWEST_SETS = 5 }; /* with less room than for these, variants are left out instead */
 enum { MOST_WIDTHS = 3 }; /* a reader tells so many widths of lines apart */
 
 /* ROLE_FOLLOWS: the key is zipped with keys that have a role; or the metric with the variant. */
@@ -75,7 +76,16 @@ static bool assign_sets(RoleAssignment *assignment, Role role)
                               *metric);
 
     plot_omit_empty_set(assignment->samples, assignment->ask, assignment->rules->metric, sets);
-    g_ptr_array_set_size(assignment->sets, assignment->rules->all_nodes);
+
+    /* All variants must still have room. */
+    const RoleRules *rules = assignment->rules;
+    guint room = MIN(role == ROLE_CURVES ? rules->most_curves : rules->most_panels,
+                     rules->most_parts / MAX(assignment->variants->len, 1));
+    g_free(assignment->roles->thinned);
+    assignment->roles->thinned = plot_keep_worst_sets(assignment->samples, assignment->ask, rules->metric, sets,
+                                                      MAX(room, FEWEST_SETS) - rules->all_nodes);
+
+    g_ptr_array_set_size(assignment->sets, rules->all_nodes);
     g_ptr_array_extend(assignment->sets, sets, NULL, NULL);
     assignment->of_sets = role;
     return true;
@@ -749,8 +759,10 @@ static void limit(const RoleAssignment *assignment, Role role, guint most)
     keep(roles, role, kept, most);
 
     bool variants = assignment->of_variants == role && !has_key_with(assignment, role);
+    g_autofree char *of_sets = settings ? roles->thinned : NULL;
     if (settings)
-        roles->thinned = g_strdup_printf("The figure shows %u of the %u settings.", most, count);
+        roles->thinned = g_strdup_printf("%s%sThe figure shows %u of the %u settings.", of_sets ? of_sets : "",
+                                         of_sets ? " " : "", most, count);
     else
         g_string_append_printf(roles->omitted, "%sOnly the first %u of %u %s are shown.",
                                roles->omitted->len ? " " : "", most, count, variants ? "variants" : "settings");

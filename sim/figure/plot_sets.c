@@ -1,8 +1,10 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The node sets that a figure can show. */
+#include <math.h>
 #include <string.h>
 
 #include "figure/plot_roles.h"
+#include "report/format/measure.h"
 #include "scenario/quantity.h"
 #include "scenario/sets/sets.h"
 
@@ -40,15 +42,19 @@ bool plot_has_sets(const Samples *samples, const char *metric)
     return false;
 }
 
+/* The metrics of a figure, with commas.  `metric` is RoleRules.metric. */
+static const char *shown_metrics(const PlotAsk *ask, const char *metric)
+{
+    const Quantity *quantity = quantity_find(ask->x);
+    if (!metric || ask->make == plot_summary)
+        return ask->y;
+    return quantity ? quantity_metric(quantity) : metric;
+}
+
 /* False if other sets have the figure's metrics, and this one has none, as a set without receivers. */
 static bool set_has_values(const Samples *samples, const PlotAsk *ask, const char *metric, const char *set)
 {
-    const Quantity *quantity = quantity_find(ask->x);
-    const char *shown = ask->y;
-    if (metric && ask->make != plot_summary)
-        shown = quantity ? quantity_metric(quantity) : metric;
-
-    g_auto(GStrv) names = parse_list(shown);
+    g_auto(GStrv) names = parse_list(shown_metrics(ask, metric));
     for (char **name = names; *name; name++) {
         const char *of_set = plot_cell_name(&(PlotCell){ .set = set }, *name);
         if (!plot_has_sets(samples, *name) || samples_has_value(samples, of_set))
@@ -62,4 +68,48 @@ void plot_omit_empty_set(const Samples *samples, const PlotAsk *ask, const char 
     const char *others = g_intern_string(SET SET_OTHERS "]");
     if (sets->len > 1 && !set_has_values(samples, ask, metric, others))
         g_ptr_array_remove(sets, (gpointer)others);
+}
+
+typedef struct {
+    const char *set;
+    double harm;
+} RankedSet;
+
+static int by_harm(gconstpointer a, gconstpointer b)
+{
+    const RankedSet *x = a, *y = b;
+    return (x->harm < y->harm) - (x->harm > y->harm);
+}
+
+/* The worst value of a set in any row; a larger result is worse. */
+static double harm_of(const Samples *samples, const char *metric, const char *set)
+{
+    const MetricName *declared = measure_find(metric);
+    double sign = declared && declared->better == BETTER_HIGHER ? -1 : 1;
+    const char *name = plot_cell_name(&(PlotCell){ .set = set }, metric);
+
+    double harm = -INFINITY;
+    FOR_ROWS (row, samples)
+        harm = fmax(harm, sign * samples_value(samples, row.variant, row.point, name));
+    return harm;
+}
+
+char *plot_keep_worst_sets(const Samples *samples, const PlotAsk *ask, const char *metric, GPtrArray *sets, guint most)
+{
+    guint count = sets->len;
+    if (count <= most)
+        return NULL;
+
+    g_auto(GStrv) names = parse_list(shown_metrics(ask, metric));
+    const char *decisive = *names && plot_has_sets(samples, *names) ? *names : "delivery_ratio";
+    g_autoptr(GArray) ranked = g_array_new(FALSE, FALSE, sizeof(RankedSet));
+    for (guint i = 0; i < count; i++)
+        g_array_append_vals(ranked, &(RankedSet){ sets->pdata[i], harm_of(samples, decisive, sets->pdata[i]) }, 1);
+
+    g_array_sort(ranked, by_harm);
+    for (guint i = most; i < count; i++)
+        g_ptr_array_remove(sets, (gpointer)g_array_index(ranked, RankedSet, i).set);
+
+    g_autofree char *noun = measure_noun(decisive);
+    return g_strdup_printf("The figure shows the %u of %u node sets with the worst %s.", most, count, noun);
 }

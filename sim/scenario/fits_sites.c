@@ -49,6 +49,11 @@ static bool set_read(const Scenario *scenario, const Keys *keys, const char *ite
         return false;
     }
 
+    if ((uint32_t)set > scenario->sets->count || !node_set_exists(scenario->sets, name)) {
+        keys_fault(keys, "sites", "the sets of each() cannot be sites; write sites = column(NAME)");
+        return false;
+    }
+
     for (uint32_t site = 0; site < layout->count; site++)
         if (layout->sets[site] == (uint32_t)set) {
             keys_fault(keys, "sites", "the set '%s' is listed twice; remove one", name);

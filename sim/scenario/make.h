@@ -43,6 +43,7 @@ typedef struct {
     bool may_settle;            /* DefaultBasis.may_settle */
     SimTime last_failure;       /* DefaultBasis.last_failure */
     bool wants_connections;     /* transport_wants_connections() of defaults/transport.h */
+    const char *requested;      /* Record.requested */
     StoredRow stored;           /* its values replace the defaults and the rules */
     const Scenario *unedited;   /* the scenario of which this is an edit; else NULL */
 } DefaultsContext;
@@ -104,6 +105,7 @@ uint32_t workload_topics_each(const Scenario *scenario, const Part *workload);
 /* sets/sets.c: the sections [nodes NAME].  Call fits_sets() when the number of nodes is known. */
 void making_set(Making *making, const Section *section);
 void making_set_defaults(Making *making, const Section *section);      /* needs Making.basis */
+void making_set_parts(Making *making);                                 /* sets/each.c; needs Scenario.nodes */
 void fits_sets(Making *making);
 uint32_t making_set_size(const Making *making, const char *name);       /* UINT32_MAX: only a run can tell */
 double making_set_share(const Making *making, const char *name);        /* of all nodes; an estimate in that case */

@@ -8,6 +8,9 @@
  * models only if `with_models` is true, and no metrics of failures.  Free the array. */
 GPtrArray *metrics_declared(bool with_models);
 
+/* One name of each metric that takes an argument, ended by NULL.  metrics_declared() lacks these. */
+extern const char *const metric_examples[];
+
 /* Returns the names of the protocols that declare this metric, separated by commas; NULL if there are none.  Free
  * it. */
 char *metric_protocols(const char *name);

@@ -89,10 +89,9 @@ void model_check_node(ModelCheck *check, const char *key, NodeId node)
 
 uint32_t model_count_nodes(const ModelCheck *check, const Nodes *set, uint32_t unknown)
 {
-    const NodeSets *sets = check->scenario->sets;
-    int named = set->kind == NODES_SET ? node_set_index(sets, set->group) : -1;
-    if (named >= 0 && (uint32_t)named < sets->count)
-        set = &sets->list[named].members;
+    const NodeSet *named = set->kind == NODES_SET ? node_set_named(check->scenario->sets, set->group) : NULL;
+    if (named)
+        set = &named->members;
 
     uint32_t size = node_set_size(&(NodeSet){ .members = *set }, check->scenario->nodes);
     return size == SET_SIZE_UNKNOWN ? unknown : size;

@@ -60,8 +60,8 @@ static void add_others(GString *page, bool of_protocols)
         return;
 
     add_row(page, "", metric_find("failure_"));
-    add_row(page, "", metric_find("percentile(99.9 %)"));
-    add_row(page, "", metric_find("within(500 ms)"));
+    for (const char *const *example = metric_examples; *example; example++)
+        add_row(page, "", metric_find(*example));
 }
 
 void reference_metrics(GString *page)

@@ -4,6 +4,7 @@
 
 #include "report/answer/answer.h"
 #include "report/setup/sentences.h"
+#include "scenario/nodes/make.h"
 
 /* True if a row has one of these keys, separated by blanks, in a section of this type. */
 static bool any_is_set(const Description *setup, const char *type, const char *keys)
@@ -158,9 +159,13 @@ static bool add_node_set_subject(Description *setup, const Section *section)
 static void add_members(Description *setup, const Section *section, const char *key)
 {
     const char *members = description_shared(setup, section->title, "members");
+    g_autofree char *divisor = members ? call_arguments(members, "each") : NULL;
+    g_autofree char *column = divisor ? call_arguments(divisor, "column") : NULL;
     if (members && (g_str_has_suffix(members, "%") || parse_number(members, &(double){ 0 }, NULL))) {
         phrase_distribution(setup, ": ", members);
         g_string_append(setup->text, " of the nodes");
+    } else if (divisor) {
+        phrase_distribution(setup, ": one for each ", column ? column : "site");
     } else if (members && strchr(members, '(')) {
         phrase_distribution(setup, ": ", members);
     } else if (members) {

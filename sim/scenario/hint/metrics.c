@@ -13,6 +13,7 @@
 #include "scenario/hint/hint.h"
 #include "scenario/metrics.h"
 #include "scenario/own/own.h"
+#include "scenario/own/requested.h"
 #include "scenario/own/time_metrics.h"
 #include "scenario/quantity.h"
 #include "scenario/sweep.h"
@@ -202,6 +203,10 @@ char *metric_hint(const char *word, const GPtrArray *names)
 {
     if (time_metric_hint(word))
         return g_strdup(time_metric_hint(word));
+
+    char *of_quorum = quorum_hint(word);
+    if (of_quorum)
+        return of_quorum;
 
     g_autoptr(GPtrArray) meant = g_ptr_array_new();
     search_sections(word, names, meant);

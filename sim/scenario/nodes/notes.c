@@ -39,13 +39,10 @@ const Nodes *nodes_meant(const Scenario *scenario, const Nodes *nodes, const Nod
     if (group)
         nodes = &group->members;
 
-    int index = scenario->sets && nodes->kind == NODES_SET ? node_set_index(scenario->sets, nodes->group) : -1;
-    if (index < 0 || (uint32_t)index == scenario->sets->count)
-        return nodes;
-
-    if (set)
-        *set = &scenario->sets->list[index];
-    return &scenario->sets->list[index].members;
+    const NodeSet *named = nodes->kind == NODES_SET ? node_set_named(scenario->sets, nodes->group) : NULL;
+    if (named && set)
+        *set = named;
+    return named ? &named->members : nodes;
 }
 
 static void note_idle_sources(const Making *making, const Part *workload)

@@ -188,12 +188,22 @@ static void add_parts(GPtrArray *lines, const Scenario *scenario, const Ini *set
     }
 }
 
+static char *parts_text(const NodeSets *sets, const NodeSet *section)
+{
+    GString *text = g_string_new("the sets ");
+    for (uint32_t i = 0; i < MIN(section->part_count, PLACES_SHOWN); i++)
+        g_string_append_printf(text, "%s%s", i ? ", " : "", sets->parts[section->first_part + i].name);
+
+    append_rest(text, section->part_count, PLACES_SHOWN);
+    return g_string_free(text, FALSE);
+}
+
 /* Adds a line for each node set, and for each key of the other sections that selects nodes. */
 static void add_sections(GPtrArray *lines, const Scenario *scenario, const Ini *setting)
 {
     for (uint32_t s = 0; scenario->sets && s < scenario->sets->count; s++) {
         const NodeSet *set = &scenario->sets->list[s];
-        char *text = match_of_set(scenario, set).text;
+        char *text = set->is_divided ? parts_text(scenario->sets, set) : match_of_set(scenario, set).text;
         if (!text)
             text = nodes_text(scenario, &set->members, set->heaviest ? "heaviest" : "random");
         add_line(lines, ini_section(setting, section_kind("nodes"), set->name), NULL, text);

@@ -11,7 +11,7 @@
 static bool any_has_set(const Plan *plan, const char *name)
 {
     for (uint32_t i = 0; plan->scenarios[i]; i++)
-        if (node_set_index(plan->scenarios[i]->sets, name) >= 0)
+        if (node_set_exists(plan->scenarios[i]->sets, name))
             return true;
     return false;
 }

@@ -14,13 +14,14 @@
 #include "scenario/nodes/places.h"
 #include "scenario/sets/sets_private.h"
 
-#define FORMS "use a share, a number, a range, all, heaviest(10 %%), place(NAME) or where(COLUMN = VALUE)"
+#define FORMS "use a share, a number, a range, all, heaviest(10 %%), place(NAME), where(COLUMN = VALUE) or each(sites)"
 
 const Param nodes_params[] = {
     { "members", PARAM_MEMBERS, offsetof(NodeSet, members), NULL, 0, 0,
       "nodes in the set; a larger share selects a superset of a smaller one; heaviest(10 %) or heaviest(5): the nodes "
       "with the largest weights; place(NAME, …): the nodes at these places or sites, where `*` at the end matches any "
-      "text; where(COLUMN = VALUE, …): the nodes with these values in the node table",
+      "text; where(COLUMN = VALUE, …): the nodes with these values in the node table; each(sites) or "
+      "each(column(COLUMN)): one set NAME-VALUE for each site or value, at most 1000",
       NULL },
     { "spare", PARAM_CHOICE, offsetof(NodeSet, spare), "none", 0, 0,
       "nodes that a random draw of the members takes last: none, or all sources", "none|source" },
@@ -52,6 +53,12 @@ void node_sets_free(NodeSets *sets)
         g_array_unref(set->network_keys);
     }
 
+    for (uint32_t i = 0; i < sets->part_count; i++) {
+        nodes_clear(&sets->parts[i].members);
+        g_strfreev(sets->parts[i].places);
+    }
+
+    g_free(sets->parts);
     g_array_unref(sets->givers);
     g_free(sets->profiles);
     g_free(sets);
@@ -62,7 +69,24 @@ int node_set_index(const NodeSets *sets, const char *name)
     for (uint32_t s = 0; sets && s < sets->count; s++)
         if (strcmp(sets->list[s].name, name) == 0)
             return (int)s;
+    for (uint32_t i = 0; sets && i < sets->part_count; i++)
+        if (strcmp(sets->parts[i].name, name) == 0)
+            return (int)(sets->count + 1 + i);
     return sets && strcmp(name, SET_OTHERS) == 0 ? (int)sets->count : -1;
+}
+
+const NodeSet *node_set_named(const NodeSets *sets, const char *name)
+{
+    int index = node_set_index(sets, name);
+    if (index < 0 || (uint32_t)index == sets->count)
+        return NULL;
+    return (uint32_t)index < sets->count ? &sets->list[index] : &sets->parts[(uint32_t)index - sets->count - 1];
+}
+
+bool node_set_exists(const NodeSets *sets, const char *name)
+{
+    const NodeSet *set = node_set_named(sets, name);
+    return set ? !set->is_divided : node_set_index(sets, name) >= 0;
 }
 
 char *node_set_hint(const NodeSets *sets, const char *name)
@@ -70,9 +94,17 @@ char *node_set_hint(const NodeSets *sets, const char *name)
     if (!sets)
         return g_strdup("; add a section [nodes NAME]");
 
+    const NodeSet *divided = node_set_named(sets, name);
+    if (divided && divided->part_count)
+        return g_strdup_printf("; each() gives one set per site or value, such as '%s'",
+                               sets->parts[divided->first_part].name);
+
     g_autoptr(GPtrArray) names = g_ptr_array_new();
     for (uint32_t s = 0; s < sets->count; s++)
-        g_ptr_array_add(names, (gpointer)sets->list[s].name);
+        if (!sets->list[s].is_divided)
+            g_ptr_array_add(names, (gpointer)sets->list[s].name);
+    for (uint32_t i = 0; i < sets->part_count; i++)
+        g_ptr_array_add(names, (gpointer)sets->parts[i].name);
     g_ptr_array_add(names, SET_OTHERS);
     return suggest_from(name, names);
 }
@@ -182,6 +214,12 @@ static void members_read(const Making *making, NodeSet *set, const Keys *keys)
     if ((word || place) && !making->scenario->latency.config)
         return; /* the error in [network] is reported */
 
+    set->is_divided = g_strcmp0(call, "each") == 0;
+    if (set->is_divided) {
+        set->members.kind = NODES_ALL; /* see making_set_parts() */
+        return;
+    }
+
     g_autoptr(GPtrArray) known = word || place ? scenario_place_names(making->scenario) : NULL;
     if (place || (word && known->len))
         places_read(making->scenario, set, keys, place ? inner : text, known);
@@ -260,8 +298,8 @@ uint32_t making_set_size(const Making *making, const char *name)
     uint32_t total = making->scenario->nodes;
     if (index < 0 || !total)
         return SET_SIZE_UNKNOWN;
-    if ((uint32_t)index < sets->count)
-        return node_set_size(&sets->list[index], total);
+    if ((uint32_t)index != sets->count)
+        return node_set_size(node_set_named(sets, name), total);
 
     uint32_t first = node_set_size(sets->list, total);
     return sets->count == 1 && first != SET_SIZE_UNKNOWN ? total - first : SET_SIZE_UNKNOWN;
@@ -274,11 +312,10 @@ double making_set_share(const Making *making, const char *name)
     if (size != SET_SIZE_UNKNOWN)
         return (double)size / scenario->nodes;
 
-    int index = node_set_index(scenario->sets, name);
-    if (index < 0 || (uint32_t)index == scenario->sets->count || !scenario->sets->list[index].places)
+    const NodeSet *set = node_set_named(scenario->sets, name);
+    if (!set || !set->places)
         return 1;
 
-    const NodeSet *set = &scenario->sets->list[index];
     const char *const *places = (const char *const *)set->places;
     if (scenario_uses_table(scenario))
         return table_share_at_places(scenario, places);
@@ -304,7 +341,7 @@ void fits_set_named(const Making *making, const Keys *keys, const char *key, con
         return;
     if (needs_nodes && !making_set_size(making, nodes->group))
         keys_fault(keys, key, "the set '%s' has no nodes; give it at least one member", nodes->group);
-    if (node_set_index(sets, nodes->group) >= 0)
+    if (node_set_exists(sets, nodes->group))
         return;
     g_autofree char *hint = node_set_hint(sets, nodes->group);
     keys_fault(keys, key, "unknown set of nodes '%s'%s", nodes->group, hint);

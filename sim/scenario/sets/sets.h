@@ -2,11 +2,13 @@
 /* The sections [nodes NAME]: sets of nodes with their own keys of the protocol and of the access link.
  *
  * A combination of sets is a mask with one bit per section, in the order of the file.  If a node is in several sets,
- * the key of the later section wins. */
+ * the key of the later section wins.  With each(…), the results have the parts of a section in its place.  A part has
+ * no keys and no bit. */
 #pragma once
 #include "scenario/scenario.h"
 
 enum { SETS_MOST = 63 };    /* a run needs one more bit, for the nodes in no set */
+enum { PARTS_MOST = 1000 };
 #define SET_OTHERS "others" /* the name of the nodes in no set */
 #define SET_SIZE_UNKNOWN UINT32_MAX
 
@@ -18,6 +20,9 @@ typedef struct {
     bool heaviest;           /* true if the share or count in `members` takes the nodes with the largest weights */
     char **places;           /* the members are the nodes at these places; NULL: `members` selects them */
     bool names_sites;        /* true if `places` can be sites; the numbers among them are only sites */
+    const char *site;        /* of a part: in a run, its members are the nodes of the site with this name; or NULL */
+    bool is_divided;         /* true for a section with each(…); `members` are those of all its parts */
+    uint32_t first_part, part_count; /* its parts in NodeSets.parts */
     NetworkSettings network; /* only the keys in `network_keys` are filled */
     GArray *network_keys;    /* array of Param, with PARAM_END after the last */
 } NodeSet;
@@ -33,6 +38,8 @@ typedef struct NodeSets {
     NodeSet list[SETS_MOST];
     uint32_t count;
     bool too_many;             /* true if the file has more than SETS_MOST */
+    NodeSet *parts;            /* of all sections */
+    uint32_t part_count;
     GArray *givers;            /* array of uint64_t: for each key of the protocol, the sets that have it */
     ProtocolProfile *profiles; /* all that a node can have, sorted by `sets` */
     guint profile_count;
@@ -40,8 +47,14 @@ typedef struct NodeSets {
 
 void node_sets_free(NodeSets *sets);
 
-/* Returns the index of the set with this name; sets->count for SET_OTHERS, and -1 if there is none. */
+/* Returns the index of the section with this name; sets->count for SET_OTHERS, more for a part, and -1 for none. */
 int node_set_index(const NodeSets *sets, const char *name);
+
+/* Returns the section or part with this name; NULL if there is none, as for SET_OTHERS.  `sets` may be NULL. */
+const NodeSet *node_set_named(const NodeSets *sets, const char *name);
+
+/* True if the results have a set of this name, and nodes(NAME) can select it. */
+bool node_set_exists(const NodeSets *sets, const char *name);
 
 /* Returns the end of an error about an unknown set, such as "; did you mean 'a'?".  Free it. */
 char *node_set_hint(const NodeSets *sets, const char *name);

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The sets of nodes of one run ([nodes NAME]): their members, and what each node gets from its sets.
  *
- * The sets are numbered in the order of the file.  The last one is `others`, with the nodes that are in no section. */
+ * The sets are numbered in the order of the file, with the parts of each(…) in place of their section.  The last one is
+ * `others`, with the nodes that are in no section. */
 #pragma once
 #include "scenario/sets/sets.h"
 #include "world/transport/processor.h"
@@ -9,11 +10,19 @@
 
 /* The nodes that are in the same sets. */
 typedef struct {
-    uint64_t sets;      /* one bit per set */
-    uint64_t cells;     /* one bit for each cell in which its deliveries are counted */
+    uint64_t sections;  /* one bit per section, as in scenario/sets/sets.h */
+    uint32_t set;       /* the last of its sets */
+    uint32_t rest;      /* the cohort with its other sets; 0: there are none */
     const void *config; /* configuration of the protocol */
     Processor processor;
 } Cohort;
+
+typedef struct {
+    const NodeSet *written; /* NULL for `others` */
+    char *part;
+    uint32_t size;
+    uint64_t *is_member;
+} RunSet;
 
 typedef struct Sets {
     uint32_t count;
@@ -24,13 +33,9 @@ typedef struct Sets {
     /* Deliveries are counted in cells, which are later added to their sets.  If there are few cohorts, each is a cell,
      * so that a delivery is counted only once.  Otherwise each set is one. */
     uint32_t cell_count;
-    uint64_t cell_sets[SETS_MOST + 1];
+    bool cells_are_cohorts;
     uint32_t counters; /* number of counters that the protocol has */
-    struct {
-        char *part;
-        uint32_t size;
-        uint64_t *is_member;
-    } list[SETS_MOST + 1];
+    RunSet *list;
     const Scenario *written; /* World.scenario is a copy of this one in which nodes(NAME) is a list of nodes */
     GPtrArray *copies[2];    /* own what that copy needs: [0] blocks of memory, [1] arrays */
 } Sets;
@@ -41,18 +46,33 @@ static inline uint32_t sets_count(const World *world)
     return world->sets ? world->sets->count : 0;
 }
 
-/* The next three functions need sets_count() > 0. */
+/* The next functions need sets_count() > 0. */
 static inline const Cohort *cohort_of(const World *world, NodeId node)
 {
     const Sets *sets = world->sets;
     return &sets->cohorts[sets->short_cohort_of ? sets->short_cohort_of[node] : sets->cohort_of[node]];
 }
 
-/* Returns one bit for each set that has the node; never 0. */
-static inline uint64_t sets_of(const World *world, NodeId node)
+static inline bool set_has(const World *world, uint32_t set, NodeId node)
 {
-    return cohort_of(world, node)->sets;
+    return bit_get(world->sets->list[set].is_member, node);
 }
+
+static inline const Cohort *cohort_rest(const World *world, const Cohort *cohort)
+{
+    return cohort->rest ? &world->sets->cohorts[cohort->rest] : NULL;
+}
+
+/* Visits each set of a cohort, which may be NULL, as `in`->set. */
+#define FOR_SETS_OF_COHORT(in, world, cohort) for (const Cohort *in = (cohort); in; in = cohort_rest(world, in))
+
+/* The same for a node, also in a run without sets. */
+#define FOR_SETS_OF(in, world, node) FOR_SETS_OF_COHORT(in, world, (world)->sets ? cohort_of(world, node) : NULL)
+
+/* The same for a cell. */
+#define FOR_SETS_OF_CELL(in, world, cell) \
+    FOR_SETS_OF_COHORT(in, world, \
+                       (world)->sets->cells_are_cohorts ? &(world)->sets->cohorts[cell] : &(Cohort){ .set = (cell) })
 
 /* Returns the suffix of the metrics of a set, such as "nodes.upgraded". */
 static inline const char *sets_part(const World *world, uint32_t set)
@@ -63,14 +83,17 @@ static inline const char *sets_part(const World *world, uint32_t set)
 /* Returns the value that a set gives to a key of the node's access link; NULL if [network] decides. */
 static inline const Distribution *node_own_law(const World *world, NodeId node, size_t field)
 {
-    return world->sets ? sets_link_value(world->scenario->sets, sets_of(world, node), field) : NULL;
+    return world->sets ? sets_link_value(world->scenario->sets, cohort_of(world, node)->sections, field) : NULL;
 }
+
+/* Returns the set of a name that node_set_exists() accepts. */
+const RunSet *sets_find(const Sets *sets, const char *name);
 
 /* Draws the members, unless this is done for the present number of nodes.  The nodes must have their places.  Fails if
  * a key needs nodes of a set that has none. */
 bool sets_draw(World *world, GError **error);
 
-/* Returns what sets_of() will give for each node; NULL without sets.  Free it.  Sets of places are empty as long as the
+/* Returns Cohort.sections for each node; NULL without sets.  Free it.  Sets of places are empty as long as the
  * nodes have no places. */
 uint64_t *sets_preview(const World *world);
 

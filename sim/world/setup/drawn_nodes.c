@@ -47,11 +47,11 @@ bool places_are_drawn(const World *world, const char *const *patterns)
 static bool named_set_is_drawn(const World *world, const char *name)
 {
     const NodeSets *sets = world->scenario->sets;
-    uint32_t index = (uint32_t)node_set_index(sets, name);
-    for (uint32_t s = 0; s < sets->count; s++)
-        if ((s == index || index == sets->count) && set_is_drawn(world, &sets->list[s]))
+    const NodeSet *named = node_set_named(sets, name);
+    for (uint32_t s = 0; !named && s < sets->count; s++)
+        if (set_is_drawn(world, &sets->list[s]))
             return true;
-    return false;
+    return named && set_is_drawn(world, named);
 }
 
 static bool group_is_drawn(const World *world, const char *name)

@@ -27,8 +27,8 @@ typedef struct {
 } NodeLog;
 
 typedef struct {
-    uint64_t counts[1 + 64]; /* for the whole run, and then for each set of nodes */
-    SimTime time;            /* of the first violation */
+    uint64_t *counts; /* for the whole run, and then for each set of nodes */
+    SimTime time;     /* of the first violation */
     NodeId node;
     char *text; /* describes the first violation; NULL: there is none */
 } Violations;
@@ -44,9 +44,6 @@ typedef struct {
 
 /* Returns the rank of the first publication that is made at `time` or later. */
 uint32_t rank_from(const History *history, SimTime time);
-
-/* Returns one bit for each set of nodes that contains this node; 0 if there are no sets. */
-uint64_t history_sets(const History *history, NodeId node);
 
 /* Adds `count` violations to the whole run and to the sets of this node. */
 void violations_add(History *history, Guarantee guarantee, NodeId node, uint64_t count);

@@ -214,8 +214,8 @@ static void agreement_add(Walk *walk, NodeId node)
         for (uint64_t first = walk->missing[w] & ~walk->missed[w]; first; first &= first - 1)
             walk->missed_by[w * 64 + (uint32_t)__builtin_ctzll(first)] = node;
         walk->missed[w] |= walk->missing[w];
-        for (uint64_t in = walk->missing[w] ? history_sets(history, node) : 0; in; in &= in - 1)
-            walk->missed[(size_t)(1 + __builtin_ctzll(in)) * walk->words + w] |= walk->missing[w];
+        FOR_SETS_OF (in, history->world, node)
+            walk->missed[(size_t)(1 + in->set) * walk->words + w] |= walk->missing[w];
     }
 }
 

@@ -123,8 +123,8 @@ static void node_add(const World *world, NodeId node, Place place, const CostCou
     if (!world->observers.tallies)
         return;
 
-    for (uint64_t in = world->sets ? sets_of(world, node) : 0; in; in &= in - 1)
-        part_add(world, part_of_nodes((uint32_t)__builtin_ctzll(in)), place, more);
+    FOR_SETS_OF (in, world, node)
+        part_add(world, part_of_nodes(in->set), place, more);
     if (access_classes(world))
         part_add(world, part_of_nodes(sets_count(world) + access_classes(world)[node]), place, more);
 }

@@ -167,7 +167,7 @@ static void in_degrees_report(World *world)
     for (uint32_t part = 0; part <= sets_count(world); part++) {
         Histogram histogram = { 0 };
         for (NodeId v = 0; v < world->nodes; v++) {
-            bool is_member = !part || sets_of(world, v) >> (part - 1) & 1;
+            bool is_member = !part || set_has(world, part - 1, v);
             if (is_member && bit_get(world->up, v))
                 histogram_add(&histogram, degrees[v]);
         }

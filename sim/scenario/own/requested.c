@@ -1,0 +1,222 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "scenario/own/requested.h"
+
+#include <math.h>
+#include <string.h>
+
+#include "core/compare.h"
+#include "core/declared.h"
+#include "core/metric_text.h"
+#include "core/suggest.h"
+#include "core/units.h"
+
+#define QUORUM_PATTERN "\\bquorum(_time)? *\\(([^()]*)\\)"
+
+enum { PERCENT_DENOMINATOR = 1000000000 };
+
+static GHashTable *of_options; /* set of the names that the command line requests */
+
+static const GRegex *request_pattern(void)
+{
+    static GRegex *pattern;
+    if (!pattern)
+        pattern = g_regex_new(QUORUM_PATTERN "|\\b" UPLOAD_PEAK "\\b", G_REGEX_RAW, 0, NULL);
+    return pattern;
+}
+
+/* ---- the names of quorums ---- */
+
+/* Reads "67 %" or "2/3", and returns its usual spelling; NULL unless it is above 0 and at most 100 %.  Free it. */
+static char *share_read(const char *text, Quorum *quorum)
+{
+    g_auto(GStrv) sides = g_strsplit(text, "/", 2);
+    uint64_t above = 0, below = PERCENT_DENOMINATOR;
+    double share;
+    bool is_fraction = sides[0] && sides[1];
+    if (is_fraction &&
+        (!parse_count(g_strstrip(sides[0]), &above, NULL) || !parse_count(g_strstrip(sides[1]), &below, NULL)))
+        return NULL;
+    if (!is_fraction && sides[0] && parse_quantity(g_strstrip(sides[0]), UNIT_SHARE, &share, NULL) && share > 0 &&
+        share <= 1)
+        above = (uint64_t)llround(share * PERCENT_DENOMINATOR);
+    if (!above || above > below || below > PERCENT_DENOMINATOR)
+        return NULL;
+
+    quorum->numerator = (uint32_t)above;
+    quorum->denominator = (uint32_t)below;
+    if (is_fraction)
+        return g_strdup_printf("%u/%u", quorum->numerator, quorum->denominator);
+
+    char percent[G_ASCII_DTOSTR_BUF_SIZE];
+    return g_strconcat(g_ascii_formatd(percent, sizeof percent, "%.9g", 100.0 * (double)above / (double)below), " %",
+                       NULL);
+}
+
+static const char *with_share(const char *before, const char *share, const char *after)
+{
+    g_autofree char *text = g_strconcat(before, share, after, NULL);
+    return g_intern_string(text);
+}
+
+static void quorum_declare(Quorum *quorum, const char *share)
+{
+    static const MetricFact of_trials = { NULL, METRIC_OF_TRIALS };
+    static const MetricText needs = { NULL, METRIC_NEEDS, NEEDS_REQUEST };
+    quorum->reached = (MetricName){
+        with_share("quorum(", share, ")"),
+        "%",
+        with_share("publications with a quorum of ", share, ""),
+        BETTER_HIGHER,
+        0,
+        "share of the publications that reach this share of all members, such as 51 % or 2/3; the source and members "
+        "that are down count; by weight if there are weights"
+    };
+    quorum->time = (MetricName){
+        with_share("quorum_time(", share, ")"),
+        "ms",
+        with_share("time to a quorum of ", share, ""),
+        BETTER_LOWER,
+        0,
+        "mean time until a publication has reached this quorum; counts only publications that get that far"
+    };
+
+    MetricCases cases = { quorum->time.name, quorum->reached.name, 1,
+                          "The time to a quorum counts only the publications that got so far." };
+    declared_add(DECLARED_CASES, &quorum->time, g_memdup2(&cases, sizeof cases));
+    declared_add(DECLARED_METRIC_FACT, &quorum->reached, &of_trials);
+    declared_add(DECLARED_METRIC_TEXT, &quorum->reached, &needs);
+    declared_add(DECLARED_METRIC_TEXT, &quorum->time, &needs);
+}
+
+/* Takes any spelling of the share. */
+static const Quorum *quorum_of(const char *text)
+{
+    static GHashTable *known; /* by the usual spelling */
+    Quorum read;
+    g_autofree char *share = share_read(text, &read);
+    if (!share)
+        return NULL;
+    if (!known)
+        known = g_hash_table_new(g_str_hash, g_str_equal);
+
+    Quorum *quorum = g_hash_table_lookup(known, share);
+    if (!quorum) {
+        quorum = g_memdup2(&read, sizeof read);
+        quorum_declare(quorum, share);
+        g_hash_table_insert(known, g_steal_pointer(&share), quorum);
+    }
+    return quorum;
+}
+
+static bool is_quorum_call(const char *name)
+{
+    return g_str_has_prefix(name, "quorum(") || g_str_has_prefix(name, "quorum_time(");
+}
+
+const Quorum *quorum_find(const char *name)
+{
+    if (!is_quorum_call(name))
+        return NULL;
+
+    const char *argument = strchr(name, '(') + 1;
+    g_autofree char *share = g_strndup(argument, strcspn(argument, ")"));
+    const Quorum *quorum = quorum_of(share);
+    return quorum && (g_str_equal(name, quorum->reached.name) || g_str_equal(name, quorum->time.name)) ? quorum : NULL;
+}
+
+const MetricName *quorum_metric_find(const char *name)
+{
+    const Quorum *quorum = quorum_find(name);
+    return !quorum ? NULL : g_str_equal(name, quorum->time.name) ? &quorum->time : &quorum->reached;
+}
+
+/* Returns NULL if the match is no valid quorum. */
+static const Quorum *quorum_matched(const GMatchInfo *match)
+{
+    g_autofree char *share = g_match_info_fetch(match, 2);
+    return share ? quorum_of(share) : NULL;
+}
+
+static gboolean respell_match(const GMatchInfo *match, GString *out, gpointer unused)
+{
+    g_autofree char *written = g_match_info_fetch(match, 0);
+    const Quorum *quorum = quorum_matched(match);
+    const char *usual = !quorum                                    ? written
+                        : g_str_has_prefix(written, "quorum_time") ? quorum->time.name
+                                                                   : quorum->reached.name;
+    g_string_append(out, usual);
+    return FALSE;
+}
+
+char *quorums_respell(const char *text)
+{
+    return g_regex_replace_eval(request_pattern(), text, -1, 0, 0, respell_match, NULL, NULL);
+}
+
+char *quorum_hint(const char *word)
+{
+    if (!is_quorum_call(word) && !g_str_equal(word, "quorum") && !g_str_equal(word, "quorum_time"))
+        return NULL;
+    if (strchr(word, '['))
+        return g_strdup("; a quorum is a share of all members, so remove the part in brackets");
+
+    g_autofree char *usual = quorums_respell(word);
+    if (quorum_find(word))
+        return g_strdup("; it needs " NEEDS_REQUEST);
+    if (quorum_find(usual))
+        return suggest_name(usual);
+    return g_strdup("; write a share above 0 and up to 100 %, as in quorum(67 %) or quorum_time(2/3)");
+}
+
+/* ---- requests ---- */
+
+static void requests_add(GHashTable *names, const char *text)
+{
+    g_autoptr(GMatchInfo) match = NULL;
+    for (g_regex_match(request_pattern(), text, 0, &match); g_match_info_matches(match);
+         g_match_info_next(match, NULL)) {
+        g_autofree char *written = g_match_info_fetch(match, 0);
+        if (g_str_equal(written, UPLOAD_PEAK))
+            g_hash_table_add(names, UPLOAD_PEAK);
+        else if (quorum_matched(match))
+            g_hash_table_add(names, (gpointer)quorum_matched(match)->reached.name);
+    }
+}
+
+void requested_by_option(char **option)
+{
+    if (!*option)
+        return;
+    if (!of_options)
+        of_options = g_hash_table_new(g_str_hash, g_str_equal);
+
+    g_autofree char *typed = *option;
+    *option = quorums_respell(typed);
+    requests_add(of_options, *option);
+}
+
+static void requests_of_sections(GHashTable *names, const Ini *ini)
+{
+    for (guint s = 0; s < ini->sections->len; s++) {
+        const Section *section = ini->sections->pdata[s];
+        for (guint i = 0; section->type && !section->type->kind && i < section->entries->len; i++)
+            requests_add(names, entry_at(section, i)->value);
+    }
+}
+
+const char *requested_metrics(const Layers *layers)
+{
+    g_autoptr(GHashTable) names = g_hash_table_new(g_str_hash, g_str_equal);
+    requests_of_sections(names, layers->file);
+    requests_of_sections(names, layers->sets);
+
+    g_autoptr(GList) options = of_options ? g_hash_table_get_keys(of_options) : NULL;
+    for (const GList *name = options; name; name = name->next)
+        g_hash_table_add(names, name->data);
+
+    guint count;
+    g_autofree char **sorted = (char **)g_hash_table_get_keys_as_array(names, &count);
+    qsort(sorted, count, sizeof *sorted, compare_strings);
+    g_autofree char *list = g_strjoinv(",", sorted);
+    return count ? g_intern_string(list) : NULL;
+}

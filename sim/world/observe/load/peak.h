@@ -1,0 +1,10 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Measures upload_peak_mbit_s.  Call these functions only if Observers.peaks is not NULL. */
+#pragma once
+#include "world/world_private.h"
+
+/* A part of count_sent().  The bytes of an undone count have wrapped around. */
+void peak_sent(World *world, NodeId from, uint64_t bytes);
+
+/* Reports the peak of the nodes in a bit set; NULL: of all nodes. */
+void peak_report(const World *world, const uint64_t *is_member, Report *report);
