@@ -131,11 +131,23 @@ static char *with_text_inputs(const char *files, sqlite3 *db, const Plan *plan)
     return g_strconcat(files, replaced, NULL);
 }
 
-char *meta_replaced_files(sqlite3 *db, const Plan *plan)
+static char *replaced_among(const char *now, sqlite3 *db, const Plan *plan)
 {
     g_autofree char *inputs = database_meta(db, "inputs");
-    g_autofree char *files = settings_replaced_files(inputs, plan->inputs);
+    g_autofree char *files = settings_replaced_files(inputs, now);
     return with_text_inputs(files, db, plan);
+}
+
+char *meta_replaced_files(sqlite3 *db, const Plan *plan)
+{
+    return replaced_among(plan->inputs, db, plan);
+}
+
+char *meta_replaced_data(sqlite3 *db, const Plan *plan)
+{
+    g_autofree char *directory = g_path_get_dirname(plan->path);
+    g_autofree char *data = inputs_without_plugins(plan->inputs, directory);
+    return replaced_among(data, db, plan);
 }
 
 char *meta_changed_files(sqlite3 *db, const Plan *plan)

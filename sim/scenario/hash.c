@@ -3,6 +3,7 @@
 
 #include "core/param_text.h"
 #include "scenario/layers.h"
+#include "scenario/own/own.h"
 
 /* Adds a text with its length in front, so that "ab", "c" and "a", "bc" give different checksums. */
 static void add(GChecksum *sum, const char *text)
@@ -50,9 +51,14 @@ static void add_setting(GChecksum *sum, const Ini *setting, const Scenario *scen
 {
     const GPtrArray *sections = setting->sections;
     /* Sort the sections by their kind; sections of the same kind keep the order of the file. */
-    for (const SectionKind *type = section_kinds(); type->name; type++)
-        for (guint s = 0; s < sections->len; s++)
-            if (((const Section *)sections->pdata[s])->type == type) add_section(sum, sections->pdata[s], scenario);
+    for (const SectionKind *type = section_kinds(); type->name; type++) {
+        guint most = scenario && type->params == ratio_params ? ratios_bound_to_runs(scenario) : G_MAXUINT;
+        for (guint s = 0, added = 0; s < sections->len && added < most; s++) {
+            if (((const Section *)sections->pdata[s])->type != type) continue;
+            add_section(sum, sections->pdata[s], scenario);
+            added++;
+        }
+    }
 }
 
 char **settings_row_hashes(const Plan *plan, const GPtrArray *settings)

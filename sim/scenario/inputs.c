@@ -6,7 +6,16 @@
 #include "core/compare.h"
 #include "core/file.h"
 #include "core/path.h"
+#include "registry/plugins.h"
 
+typedef struct {
+    GHashTable *files;                  /* maps the path of its file, and of each module, to its SHA-256 */
+    GPtrArray *kinds;                   /* of const Variant * */
+    bool has_metrics;                   /* every run computes these */
+} Plugin;
+
+static GArray *each_plugin;             /* of Plugin */
+static GHashTable *next_files;          /* Plugin.files of the one that is being loaded */
 static GHashTable *plugins;             /* maps the path of a file to its SHA-256 */
 static GHashTable *loaded;              /* set of the paths that file_read() has read */
 static GHashTable *named;               /* set of the paths that keys name */
@@ -140,7 +149,54 @@ void inputs_append_unread(char **inputs, const char *directory)
     *inputs = g_strconcat(before, *before ? "\n" : "", lines, NULL);
 }
 
-char *inputs_plugin_checksums(void) { return lines_of(plugins, NULL, NULL); }
+static bool provides(const Plugin *plugin, const Part *part)
+{
+    return g_ptr_array_find(plugin->kinds, part->variant, NULL);
+}
+
+static bool provides_any(const Plugin *plugin, const GPtrArray *parts)
+{
+    for (guint i = 0; i < parts->len; i++)
+        if (provides(plugin, parts->pdata[i]))
+            return true;
+    return false;
+}
+
+static bool is_used(const Plugin *plugin, const Scenario *scenario)
+{
+    return plugin->has_metrics || provides(plugin, &scenario->latency) || provides(plugin, &scenario->overlay) ||
+           provides(plugin, &scenario->mesh) || provides(plugin, &scenario->protocol) ||
+           provides_any(plugin, scenario->workloads) || provides_any(plugin, scenario->failures);
+}
+
+char *inputs_plugin_checksums(const Scenario *scenario)
+{
+    g_autoptr(GHashTable) used = g_hash_table_new(g_str_hash, g_str_equal);
+    for (guint i = 0; each_plugin && i < each_plugin->len; i++) {
+        const Plugin *plugin = &g_array_index(each_plugin, Plugin, i);
+        if (!plugin->files || !is_used(plugin, scenario))
+            continue;
+
+        GHashTableIter iter;
+        g_hash_table_iter_init(&iter, plugin->files);
+        for (gpointer path, sum; g_hash_table_iter_next(&iter, &path, &sum);)
+            g_hash_table_insert(used, path, sum);
+    }
+    return lines_of(used, NULL, NULL);
+}
+
+char *inputs_without_plugins(const char *inputs, const char *directory)
+{
+    g_autofree char *of_plugins = lines_of(plugins, NULL, directory);
+    g_auto(GStrv) unwanted = g_strsplit(of_plugins, "\n", -1);
+    g_autofree char *ended = g_strconcat(inputs ? inputs : "", "\n", NULL);
+    GString *rest = g_string_new(ended);
+    for (char **line = unwanted; *line; line++) {
+        g_autofree char *whole = g_strconcat(*line, "\n", NULL);
+        g_string_replace(rest, whole, "", 1); /* a second one is that of a key which reads the same file */
+    }
+    return g_string_free(rest, FALSE);
+}
 
 char *inputs_absolute_lines(const char *const *files)
 {
@@ -152,11 +208,40 @@ char *inputs_absolute_lines(const char *const *files)
     return g_string_free(lines, FALSE);
 }
 
-void inputs_add_plugin(const char *path) { add_from_disk(&plugins, path); }
+static void add_code(const char *path)
+{
+    add_from_disk(&plugins, path);
+    add_from_disk(&next_files, path);
+}
+
+static bool has_plugin(const Variant *kind)
+{
+    for (guint i = 0; i < each_plugin->len; i++)
+        if (g_ptr_array_find(g_array_index(each_plugin, Plugin, i).kinds, kind, NULL))
+            return true;
+    return false;
+}
+
+void inputs_add_plugin(const char *path)
+{
+    add_code(path);
+    if (!each_plugin)
+        each_plugin = g_array_new(FALSE, FALSE, sizeof(Plugin));
+
+    Plugin plugin = { g_steal_pointer(&next_files), g_ptr_array_new(), false };
+    for (const Category *category = categories; category->name; category++)
+        for (guint i = 0; category->variants[i]; i++) {
+            if (!registry_is_added(category->variants[i]) || has_plugin(category->variants[i]))
+                continue;
+            g_ptr_array_add(plugin.kinds, (gpointer)category->variants[i]);
+            plugin.has_metrics |= category == category_of("metric");
+        }
+    g_array_append_val(each_plugin, plugin);
+}
 
 void inputs_add_module(const char *path)
 {
-    inputs_add_plugin(path);
+    add_code(path);
     add_reread(path);
 }
 

@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Lists the files that a scenario reads, with a hash of their content, to detect changes later. */
 #pragma once
-#include <glib.h>
-#include <stdbool.h>
+#include "scenario/scenario.h"
 
 #define INPUT_ABSENT "absent"           /* in place of the SHA-256 of a file that was looked for in vain */
 
@@ -30,7 +29,7 @@ char *inputs_checksum(const char *path);
 struct Parts;
 GPtrArray *parts_plugin_texts(const struct Parts *parts);
 
-void inputs_add_plugin(const char *path);
+void inputs_add_plugin(const char *path);           /* call it after its kinds and modules have been added */
 void inputs_add_module(const char *path);           /* a file that a plug-in imports when it is loaded, and in each run */
 
 /* Returns the paths (char *) of those modules, and of the existing files of inputs_append_unread().  Free the list. */
@@ -45,5 +44,9 @@ extern const char *const *inputs_plugins;
 /* Returns the whole paths of such a list of files, one in each line.  Free the result. */
 char *inputs_absolute_lines(const char *const *files);
 
-/* Returns the SHA-256 of each plug-in and of the files that it imports, sorted.  Free the result. */
-char *inputs_plugin_checksums(void);
+/* Returns the SHA-256 of each plug-in that the scenario uses, and of the files that these import, sorted.  Free the
+ * result. */
+char *inputs_plugin_checksums(const Scenario *scenario);
+
+/* Returns the lines of inputs_end() without those that it has for plug-ins.  Free the result. */
+char *inputs_without_plugins(const char *inputs, const char *directory);

@@ -3,7 +3,7 @@
  *
  * A row is a variant at a sweep point.  Its fingerprint covers all that its runs depend on, except for the version of
  * Banyan, the content of input files and the optional series, and does not include its name or position.  Input files
- * count for all rows, because rows share what is read from them. */
+ * count for all rows, because rows share what is read from them.  A plug-in counts for the rows that use it. */
 #pragma once
 #include "experiment/database/database.h"
 #include "scenario/plan.h"
@@ -27,14 +27,14 @@ bool reusable_find(ReusableRuns *reusable, sqlite3 *db, const char *path, const 
 void reusable_clear(ReusableRuns *reusable);
 G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(ReusableRuns, reusable_clear)
 
-/* The key in `meta` that lists the optional series which all stored runs were asked to record. */
+/* The key in `meta` that lists the optional series and the requested metrics which all stored runs were asked to record. */
 #define META_SERIES "series"
 
 /* Returns its value after runs of the plan are added to `db`, or to new results if that is NULL.  Free it. */
 char *reusable_series(const Plan *plan, sqlite3 *db);
 
-/* Returns the name of a series that a [plot] section of the plan draws, and that stored runs may not have recorded; NULL
- * if there is none.  Free it. */
+/* Returns the name of a series or requested metric that the plan needs, and that stored runs may not have recorded;
+ * NULL if there is none.  Free it. */
 char *reusable_missing_series(sqlite3 *db, const Plan *plan);
 
 /* Adds runs (ReusedRun) from the database `file` to `db`, which has no open transaction; `path` names it in errors. */

@@ -37,6 +37,7 @@ typedef struct {
     const char *name;
     char *of, *per;
     bool per_second; /* `per` is no metric, but the simulated time after the warm-up */
+    bool is_varied;  /* a variant, a case, [sweep] or --set gives one of its keys */
 } Ratio;
 
 /* Makes the sections [metric NAME] of a file known to metric_find(), in place of those of an earlier file. */
@@ -47,6 +48,10 @@ void ratios_list(GPtrArray *declared);
 
 /* Checks a section [metric NAME], and adds it to the scenario. */
 void ratio_fill(const Making *making, const Section *section);
+
+/* Returns the number of the first sections [metric] that count as settings of a run.  The others can be computed from
+ * its stored metrics and the file alone, so they may change without new runs. */
+guint ratios_bound_to_runs(const Scenario *scenario);
 
 /* Sets Record.series_metrics, and Record.counters where a section [plot] draws a counter of a built-in protocol over time,
  * also in a [metric]. */

@@ -231,7 +231,19 @@ void ratio_fill(const Making *making, const Section *section)
     else if (!ratio->per_second)
         check_operand(scenario, section->keys, "per", ratio->per);
 
+    for (guint i = 0; i < section->entries->len; i++)
+        ratio->is_varied |= entry_at(section, i)->layer != LAYER_FILE;
     g_ptr_array_add(scenario->ratios, ratio);
+}
+
+guint ratios_bound_to_runs(const Scenario *scenario)
+{
+    for (guint count = scenario->ratios ? scenario->ratios->len : 0; count > 0; count--) {
+        const Ratio *last = scenario->ratios->pdata[count - 1];
+        if (last->per_second || last->is_varied)
+            return count;
+    }
+    return 0;
 }
 
 static void drawn_add(GHashTable *drawn, const char *name)
