@@ -13,9 +13,8 @@
 
 QuestionOptions question_options;
 
-bool question_begin(Experiment *experiment, char ***overrides, GError **error)
+static bool begin(Experiment *experiment, char ***overrides, const char *const *formats, GError **error)
 {
-    static const char *const formats[] = { "table", "json", NULL };
     const QuestionOptions *given = &question_options;
     *overrides = overrides_new(NULL, given->sets, given->seed, NULL);
     *experiment = (Experiment){ .overrides = (const char *const *)*overrides,
@@ -27,6 +26,16 @@ bool question_begin(Experiment *experiment, char ***overrides, GError **error)
         return false;
     }
     return option_count("-j", given->jobs, 1, 4096, &experiment->workers, error) && plugins_load(error);
+}
+
+bool question_begin(Experiment *experiment, char ***overrides, GError **error)
+{
+    return begin(experiment, overrides, (const char *const[]){ "table", "json", NULL }, error);
+}
+
+bool question_begin_with_latex(Experiment *experiment, char ***overrides, GError **error)
+{
+    return begin(experiment, overrides, (const char *const[]){ "table", "json", "latex", "tex", NULL }, error);
 }
 
 /* Removes the warnings about a key of [scenario]. */

@@ -11,14 +11,16 @@ typedef struct {
 } QuestionOptions;
 extern QuestionOptions question_options;
 
-#define QUESTION_OPTIONS \
+#define QUESTION_OPTIONS QUESTION_OPTIONS_WITH_FORMATS("table (default) or json")
+#define QUESTION_OPTIONS_WITH_FORMATS(formats) \
     SET_OPTION(question_options.sets), SEED_OPTION(question_options.seed), JOBS_OPTION(question_options.jobs), \
-        { "format", 0, 0, G_OPTION_ARG_STRING, &question_options.format, "output format: table (default) or json", \
+        { "format", 0, 0, G_OPTION_ARG_STRING, &question_options.format, "output format: " formats, \
           "FORMAT" }, \
         FORCE_OPTION, PLUGIN_OPTION
 
 /* Checks the options, loads the plug-ins, and sets *experiment from them, without its plan.  Free *overrides. */
 bool question_begin(Experiment *experiment, char ***overrides, GError **error);
+bool question_begin_with_latex(Experiment *experiment, char ***overrides, GError **error); /* allows that format too */
 
 /* Reads the scenario into experiment->plan, and prints its notes and warnings.  `key` is NULL, or a key of [scenario]
  * that the command uses even where `run` warns that it has no effect.  Free the plan. */

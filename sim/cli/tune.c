@@ -1,11 +1,14 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* `tune`: finds the cheapest variant and sweep point that meets the [expect] sections. */
+#include <stdio.h>
+
 #include "cli/question.h"
 #include "report/judge/causes.h"
 #include "report/judge/expectation.h"
 #include "report/export.h"
 #include "report/stored/absence.h"
 #include "analysis/tune/tuning.h"
+#include "scenario/own/requested.h"
 
 static char *metric, *directory;
 static gboolean fresh, update;
@@ -18,7 +21,7 @@ static const GOptionEntry options[] = {
     { "fresh", 0, 0, G_OPTION_ARG_NONE, &fresh, "first delete the results of this scenario file", NULL },
     UPDATE_OPTION(update),
     SEARCH_STRICT_OPTION,
-    QUESTION_OPTIONS,
+    QUESTION_OPTIONS_WITH_FORMATS("table (default), json or latex (tex)"),
     { 0 }
 };
 
@@ -54,11 +57,22 @@ static const char *remedy_of(const Tuning *tuning)
     return GOAL_WITHOUT_DELIVERIES;
 }
 
+static void print_latex(Document *document, const Plan *plan)
+{
+    document_table_label(document, "tune");
+    document_fold_into_table(document);
+
+    g_autofree char *text = document_latex(document, (DocumentFrame){ .form = FORM_FLOATS, .stem = plan->stem });
+    fputs(text, stdout);
+}
+
 static bool run(char **arguments, GError **error)
 {
+    requested_by_option(&metric);
+    bool is_latex = print_style(&(PrintOrder){ .format = question_options.format }) == TABLE_LATEX;
     Experiment experiment;
     g_auto(GStrv) overrides = NULL;
-    if (!question_begin(&experiment, &overrides, error))
+    if (!question_begin_with_latex(&experiment, &overrides, error))
         return false;
 
     g_autoptr(Plan) plan = question_plan(&experiment, arguments[0], "replications-max", error);
@@ -84,7 +98,9 @@ static bool run(char **arguments, GError **error)
     if (!tuning_store(&tuning, place, error))
         return false;
 
-    if (document) {
+    if (is_latex) {
+        print_latex(document, plan);
+    } else if (document) {
         g_autofree char *results = question_arguments(place, NULL);
         document_closing(document, "The results are in %s.", place);
         document_command(document, "draw the goal's metric against cost", "banyan plot %s", results);

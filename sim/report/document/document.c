@@ -214,6 +214,28 @@ void document_add_notes(Document *document, const GPtrArray *notices)
     notices_merge(current_section(document)->notes, notices);
 }
 
+void document_fold_into_table(Document *document)
+{
+    DocumentSection *section = current_section(document);
+    Block *table = last_table(document);
+    table_add_notes(table->table, section->notes);
+    g_ptr_array_set_size(section->notes, 0);
+
+    GString *caption = g_string_new(table->caption);
+    for (guint i = 0; i < section->blocks->len;) {
+        const Block *block = section->blocks->pdata[i];
+        if (block->kind == BLOCK_PARAGRAPH)
+            g_string_append_printf(caption, "%s%s", caption->len ? " " : "", block->text);
+        if (block == table)
+            i++;
+        else
+            g_ptr_array_remove_index(section->blocks, i);
+    }
+
+    g_free(table->caption);
+    table->caption = g_string_free(caption, !caption->len);
+}
+
 void document_drop_repeated_notes(Document *document)
 {
     for (guint s = 0; s < document->sections->len; s++) {

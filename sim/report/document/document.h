@@ -92,6 +92,9 @@ void document_note(Document *document, const char *mark, const char *format, ...
 /* The same for each ResultNotice * of an array. */
 void document_add_notes(Document *document, const GPtrArray *notices);
 
+/* Leaves only the last table of the current section.  The paragraphs continue its caption, and the notes become its own. */
+void document_fold_into_table(Document *document);
+
 /* Keeps a note without a mark only below the first table of a section that has it. */
 void document_drop_repeated_notes(Document *document);
 
