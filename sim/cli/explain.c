@@ -244,18 +244,14 @@ static void search_metrics(Search *search)
     }
 }
 
-/* These take an argument, so no table has them. */
-static void search_time_metrics(Search *search)
+static void search_functions(Search *search)
 {
-    static const struct {
-        const char *function, *example;
-    } forms[] = { { "percentile", "percentile(99.9 %)" }, { "within", "within(500 ms)" } };
-
-    for (size_t i = 0; i < G_N_ELEMENTS(forms); i++) {
-        if (!is_wanted(search, forms[i].function))
+    for (const char *const *example = metric_examples; *example; example++) {
+        g_autofree char *function = g_strndup(*example, strcspn(*example, "("));
+        if (!is_wanted(search, g_intern_string(function)))
             continue;
 
-        print_metric(search, metric_find(forms[i].example), NULL);
+        print_metric(search, metric_find(*example), NULL);
         search->keys++;
     }
 }
@@ -372,7 +368,7 @@ static bool run(char **arguments, GError **error)
     search_sections(&search);
     for (const Category *category = categories; category->name; category++) search_category(&search, category);
     search_metrics(&search);
-    search_time_metrics(&search);
+    search_functions(&search);
     search_models(&search);
     search_values(&search, distribution_forms, "distribution", strcmp(name, "distribution") == 0);
     search_values(&search, node_set_forms, "set of nodes", strcmp(name, "nodes") == 0);

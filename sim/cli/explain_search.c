@@ -122,6 +122,10 @@ static void find_all(const Finder *finder)
     g_autoptr(GPtrArray) declared = metrics_declared(false);
     for (guint i = 0; i < declared->len; i++)
         find_metric(finder, declared->pdata[i]);
+    for (const char *const *example = metric_examples; *example; example++)
+        if (!g_str_has_prefix(*example, finder->word) || (*example)[strlen(finder->word)] != '(')
+            find_metric(finder, metric_find(*example));
+
     for (guint i = 0; models[i]; i++)
         for (const MetricName *m = models[i]->metrics; m && m->name; m++)
             find_metric(finder, m);

@@ -5,7 +5,7 @@
 
 #include "core/error.h"
 
-enum { LONGEST = 40, LISTED = 24 };
+enum { LONGEST = 40 };
 
 /* Edit distance (optimal string alignment) of two words of at most LONGEST letters. */
 static int distance(const char *a, const char *b)
@@ -47,9 +47,9 @@ char *suggest_among(const char *name, char *const *names, size_t count)
     const char *best = suggest_nearest(name, names, count);
     if (best) return suggest_name(best);
     GString *list = g_string_new("");
-    for (size_t i = 0; i < MIN(count, LISTED); i++)
+    for (size_t i = 0; i < MIN(count, SUGGEST_LISTED); i++)
         if (*names[i]) g_string_append_printf(list, "%s%s", list->len ? ", " : "; use one of: ", names[i]);
-    if (count > LISTED && list->len) g_string_append(list, ", …");
+    if (count > SUGGEST_LISTED && list->len) g_string_append(list, ", …");
     return g_string_free(list, FALSE);
 }
 

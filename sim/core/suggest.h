@@ -3,6 +3,8 @@
 #pragma once
 #include <glib.h>
 
+enum { SUGGEST_LISTED = 24 }; /* a longer list of names is cut */
+
 /* Returns a hint for an unknown name; free it.  The hint is "; did you mean 'fanout'?" if one of the `names` is
  * similar, else "; use one of: a, b, c".  `names` ends with NULL. */
 char *suggest(const char *name, const char *const *names);

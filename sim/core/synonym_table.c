@@ -101,6 +101,7 @@ const KeySynonyms key_synonyms[] = {
     { "scenario", NULL, "ties", "tie-break tie-breaking tiebreak" },
     { "scenario", NULL, "settle", "settling settle-time settling-time stabilization" },
     { "scenario", NULL, "answer", "metric metrics" },
+    { "scenario", NULL, "include", "includes import extends extend inherit inherits base common shared" },
 
     { "network", NULL, "latency", "delay rtt ping lag propagation propagation-delay" },
     { "network", NULL, "upload", "bandwidth bw uplink upstream up capacity speed throughput egress link-speed" },
@@ -132,6 +133,7 @@ const KeySynonyms key_synonyms[] = {
     { "overlay", "multi-tree", "trees", "stripes" },
     { "overlay", "watts-strogatz", "rewiring", "p beta probability rewire" },
 
+    { NULL, NULL, "forget-after", "dedup deduplication dedup-window seen seen-ttl seen-cache duplicate-cache" },
     { "protocol", NULL, "over-parallel", "parallel concurrency upload-slots sequential" },
     { "protocol", "flood", "forward-probability",
       "p probability prob chance forwards forwarding-probability gossip-probability relay-probability" },
@@ -152,13 +154,13 @@ const KeySynonyms key_synonyms[] = {
     { "protocol", "mesh-pull", "schedule", "strategy policy selection" },
     { "protocol", "mesh-pull", "requests", "pipeline parallel outstanding" },
     { "protocol", "tree", "recover",
-      "retransmit retransmission retransmissions resend nack arq reliable recovery" },
+      "retransmit retransmission retransmissions resend nack arq reliable recovery catch-up resync backfill" },
     { "protocol", "tree", "failback", "switchback revert revertive preempt rebalance return restore" },
     { "protocol", "tree", "prune", "pruning pruned graft" },
     { "protocol", "tree", "relay", "leaf receive-only" },
     { "protocol", "tree", "buffer", "history cache" },
 
-    { "nodes", NULL, "members", "nodes count fraction share size range ids" },
+    { "nodes", NULL, "members", "nodes count fraction share size range ids each per-site per-region per-rack by-region group-by" },
 
     { "group", NULL, "members", "nodes size count fraction share subscribers receivers" },
     { "group", NULL, "join", "subscribe subscribe-at join-at arrive arrival start at" },
@@ -236,6 +238,7 @@ const ValueSynonyms value_synonyms[] = {
 
 const MetricSynonyms metric_synonyms[] = {
     { "bytes_per_byte", "overhead cost amplification" },
+    { "catch_up_mean_ms", "catch-up resync backfill" },
     { "completed_per_s", "throughput goodput" },
     { "completion_mean_ms", "response-time sojourn-time" },
     { "delivery_gap_max_ms", "stall freeze outage outage-ms delivery-drop-ms" },
@@ -251,9 +254,13 @@ const MetricSynonyms metric_synonyms[] = {
     { "latency_max_ms", "max-latency completion-time" },
     { "messages_per_delivery", "overhead cost" },
     { "bytes", "traffic bandwidth upload" },
+    { "quorum(67 %)", "majority supermajority two-thirds consensus" },
+    { "quorum_time(67 %)", "majority supermajority two-thirds consensus finality" },
     { "redundancy", "rmr" },
+    { "site_bytes", "cross-region inter-region cross-site cross-zone egress" },
     { "stress_mean", "link-transmissions transmissions link-cost" },
     { "stretch_mean", "rdp relative-delay-penalty" },
+    { "upload_peak_mbit_s", "peak peak-load peak-bandwidth peak-rate busiest hotspot" },
     { "upload_use_max", "utilization utilisation upload" },
     { 0 }
 };

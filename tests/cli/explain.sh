@@ -15,6 +15,10 @@ shows 0 '^  load_gini, a metric' "metrics are searched" "$BANYAN" explain gini
 shows 0 '^  plumtree \(protocol\): source: ' "sources are searched" "$BANYAN" explain Leit
 shows 0 '^  hyparview \(overlay\)' "the middle of a word is found" "$BANYAN" explain parview
 shows 0 'a key of \[scenario\]' "several words are found" "$BANYAN" explain 'confidence interval'
+for pair in majority:quorum.67 quorum:quorum.67 finality:quorum_time dedup:forget-after seen-ttl:forget-after catch-up:catch_up \
+    peak:upload_peak_mbit_s import:include each:members per-site:members cross-region:site_bytes latex:--format; do
+    shows 0 "${pair#*:}" "the word '${pair%:*}' leads to its feature" "$BANYAN" explain "${pair%:*}"
+done
 shows 2 "did you mean 'gossip'" "a misspelled name is still corrected" "$BANYAN" explain gosip
 shows 2 'unknown name' "a word that occurs nowhere is an error" "$BANYAN" explain '%s%n'
 ! "$BANYAN" explain gossip | grep -q 'Also related'
