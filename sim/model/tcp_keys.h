@@ -20,7 +20,8 @@
           "off", \
           1, \
           0x1p62, \
-          "maximum time without an acknowledgement before the connection fails; off: 15 retransmissions", \
+          "maximum time without an acknowledgement, with a closed window, or for connecting, as on Linux; it replaces " \
+          "the number of probes in `keepalive`; off: 15 retransmissions", \
           NULL }, \
     { \
         "keepalive", PARAM_TEXT, offsetof(Config, text), "off", 0, 0, \

@@ -77,6 +77,19 @@ def rules():
         equal(measure("rpc_ok", HEDGE, three, silent, down("host-crash", 1),
                       f"rpc-client c: calls = 50; spread = {spread}; deadline = 500 ms"), 50,
               f"with {spread}, the attempts of a call go to different servers")
+        for kind in "host-crash", "process-crash":
+            for transport in "datagram", "stream":
+                equal(measure("rpc_ok", HEDGE, three, down(kind, 0), down(kind, 1), f"rpc r: transport = {transport}",
+                              f"rpc-client c: calls = 50; spread = {spread}; deadline = 900 ms"), 50,
+                      f"with {spread} and {transport}s, a hedge avoids a server that it has tried, after a {kind}")
+
+    # The first server refuses after 300 ms.  The hedge is at the silent second one by then.
+    equal(measure(RESULT, HEDGE, refuses, down("host-crash", 1), "link 0-1: latency = 150 ms", "rpc r: transport = stream"),
+          (1, 1, 300 + 2 * 80), "an attempt that skips a server also skips that of the hedge")
+    for failover in "no", "yes":
+        single = refuses, "rpc r: transport = stream", f"rpc-client c: calls = 9; max-attempts = 1; failover = {failover}"
+        equal(measure(RESULT, HEDGE, *single), measure(RESULT, *single),
+              f"with one attempt, hedge-after changes nothing; failover = {failover}")
 
 
 def budget():
@@ -115,7 +128,7 @@ def messages():
                       ("retry-tokens", "retry-tokens = 10"),
                       ("retry-token-ratio", "max-attempts = 2; retry-token-ratio = 1")):
         says(0, f"{key}: has no effect", keys, "check", file(keys))
-    says(0, "`deadline` ends the call first", "a hedge after the deadline", "check",
+    says(0, "only an error starts another attempt", "a hedge after the deadline", "check",
          file("hedge-after = 1 s; deadline = 1 s"))
 
 

@@ -112,12 +112,47 @@ def pick_first():
                   "rpc-client c: deadline = 100 ms"), (9, 0, round((2 * 20 + 8 * 20) / 9, 6)),
           "a missed deadline does not move the client from a connected server")
     equal(measure(result, STREAM, down("host-crash", 0, "at = 0.5 s"), "rpc-client c: deadline = 100 ms"),
-          (9, 0, round((2 * 40 + 8 * 40) / 9, 6)), "but from one that does not answer the handshake")
+          (9, 0, 40), "nor does it end the search for a server")
 
-    # The server dies 200 ms into the only call.  The client learns of it after 10 ms, and connects to the second.
+    # The server dies 200 ms into the only call.  The client learns of it after 10 ms, is refused there, and connects to
+    # the second.
     equal(measure(result, down("process-crash", 0, "at = 1.2 s"), RETRIES, "rpc-client c: calls = 1",
                   "rpc r: transport = stream; idempotent = yes; service-time = 500 ms"),
-          (1, 1, (200 + 10) + 2 * 40 + 500), "an idempotent call does not wait for its broken connection")
+          (1, 1, (200 + 10) + 20 + 2 * 40 + 500), "an idempotent call does not wait for its broken connection")
+
+
+def pick_first_races():
+    """gRPC's designs A61 and A62.  A connection and a call take one round trip each."""
+    def mean_ms(*lines):
+        ok, mean = measure("rpc_ok rpc_latency_mean_ms", STREAM, *lines)
+        return mean if ok == 10 else None
+
+    silent = [down("host-crash", i, "at = 0.5 s") for i in range(3)]
+    equal(mean_ms(silent[0]), (250 + 40 + 10 * 40) / 10, "the second server is dialed after 250 ms")
+    equal(mean_ms(*silent[:2]), (500 + 80 + 10 * 80) / 10, "and the third after 500 ms")
+    equal(mean_ms(silent[0], down("process-crash", 1, "at = 0.5 s")), (250 + 40 + 80 + 10 * 80) / 10,
+          "or as soon as the second refuses")
+    equal(mean_ms("link 0-1: latency = 140 ms"), (280 + 10 * 280) / 10, "the first can still win after 250 ms")
+    equal(mean_ms("link 0-1: latency = 150 ms"), (250 + 40 + 10 * 40) / 10, "but not once the second has connected")
+    equal(mean_ms("link 0-1: latency = 100 ms", "rpc-client c: hedge-after = 50 ms"), (50 + 40 + 40 + 9 * (50 + 40)) / 10,
+          "a hedge that connects first does not change the server of the first attempts")
+
+    breaks = down("process-crash", 1, "at = 5.5 s")
+    for kind, first_ms in ("process-crash", 20), ("host-crash", 250):
+        equal(mean_ms(down(kind, 0, "at = 0.5 s; until = 5.2 s"), breaks), (first_ms + 6 * 40 + 6 * 20) / 10,
+              f"after a break, the client returns to a first server that is back from a {kind}")
+
+    for deadline, failed in ("20.4 s", (1, 9)), ("20.6 s", (0, 10)):
+        equal(measure("rpc_deadline_exceeded rpc_unavailable", STREAM, *silent, f"rpc-client c: deadline = {deadline}"),
+              failed, f"the last silent server has 20 s to answer; deadline {deadline}")
+
+    # The call at 1.5 s fails at 1.64 s.  The third server is connected at most 1.2 s and 80 ms later.
+    refusing = [down("process-crash", i, "at = 0.5 s" + "; until = 1.8 s" * (i == 2)) for i in range(3)]
+    equal(measure("rpc_unavailable rpc_latency_mean_ms", STREAM, *refusing, "rpc-client c: calls = 3; arrivals = 1.5 s"),
+          (1, 80), "after all have refused, the client connects without a call")
+    check(mean_ms(*refusing, "rpc-client c: wait-for-ready = yes") is not None, "and a call that may wait succeeds")
+    equal(measure("rpc_interrupted", STREAM, *silent, "failure c: kind = process-crash; target = client; at = 1.1 s"), 1,
+          "the crash of the client ends the race")
 
 
 def draws():
@@ -186,6 +221,7 @@ def remarks():
 
 load()
 pick_first()
+pick_first_races()
 draws()
 many_servers()
 connected_servers()

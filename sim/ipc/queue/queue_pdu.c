@@ -57,5 +57,7 @@ StreamOptions queue_stream_options(const QueueStoreSettings *settings)
 {
     SimTime interval = settings->heartbeat;
     StreamTuning tuning = { .user_timeout = 3 * interval, .idle = interval, .interval = interval, .probes = 2 };
-    return stream_tuned(&tuning, settings->overlay);
+    StreamOptions options = stream_tuned(&tuning, settings->overlay);
+    options.is_patient = true;          /* the timeout stands for heartbeats */
+    return options;
 }

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* A client chooses the server of each attempt.
  *
- * Source: gRPC's designs A62 (pick_first) and A48 (least_request). */
+ * Source: gRPC's design A48 (least_request), which however can draw the same server twice. */
 #include "ipc/rpc/rpc_private.h"
 
 #define NO_SERVER UINT32_MAX
@@ -9,7 +9,7 @@
 /* The servers among which a balancer chooses. */
 typedef struct {
     const RpcBalancer *balancer;
-    const RpcFuture *hedged; /* the servers of its open attempts are left out; may be NULL */
+    const RpcFuture *hedged; /* the servers that it has tried are left out; may be NULL */
     uint32_t except;         /* so is this server; may be NO_SERVER */
     Random *random;
 } Candidates;
@@ -21,7 +21,9 @@ static bool compares_load(const RpcBalancer *balancer)
 
 void rpc_enable_balancer(RpcBalancer *balancer)
 {
+    balancer->races = balancer->rule == RPC_PICK_FIRST;
     for (uint32_t i = 0; balancer->count > 1 && i < balancer->count; i++) {
+        balancer->races &= balancer->channels[i]->policy.transport == RPC_STREAM;
         balancer->channels[i]->balancer = balancer;
         balancer->channels[i]->position = i;
         balancer->channels[i]->is_pooled = compares_load(balancer);
@@ -49,7 +51,7 @@ static bool is_candidate(const Candidates *candidates, uint32_t server)
     const RpcChannel *channel = candidates->balancer->channels[server];
     if (server == candidates->except || (channel->is_pooled && !channel_is_ready(channel)))
         return false;
-    return !candidates->hedged || !hedge_is_open_at(candidates->hedged, channel);
+    return !candidates->hedged || !hedge_has_tried(candidates->hedged, channel);
 }
 
 /* Draws one of all candidates, or with `by_load` one of those with the fewest open calls. */
@@ -156,7 +158,7 @@ bool balancer_reaches_none(const RpcBalancer *balancer)
     for (uint32_t i = 0; i < balancer->count; i++)
         if (!balancer->channels[i]->is_unreachable)
             return false;
-    return true;
+    return !balancer->races || balancer->dialed == balancer->count;
 }
 
 RpcChannel *channel_successor(const RpcChannel *channel)
@@ -171,6 +173,6 @@ void balancer_attempt_failed(const RpcChannel *channel)
 {
     /* Several attempts can fail at one server, but only the first moves the client on. */
     RpcBalancer *balancer = channel->balancer;
-    if (balancer && balancer->current == channel->position && channel->state != CHANNEL_READY)
+    if (balancer && !balancer->races && balancer->current == channel->position && channel->state != CHANNEL_READY)
         balancer->current = (balancer->current + 1) % balancer->count;
 }

@@ -34,19 +34,29 @@ bool call_may_try_again(const RpcFuture *call)
 
 /* ---- hedging ---- */
 
-bool hedge_is_open_at(const RpcFuture *call, const RpcChannel *channel)
+bool hedge_has_tried(const RpcFuture *call, const RpcChannel *channel)
 {
-    for (unsigned i = 0; i < call->attempt; i++)
-        if (call->hedges[i] && call->hedges[i]->sent && call->hedges[i]->channel == channel)
+    for (unsigned i = 0; i < call->attempt; i++) {
+        bool has_no_server = channel->is_pooled && call->hedges[i] && !call->hedges[i]->sent;
+        if (call->tried[i] == channel && !has_no_server)
             return true;
+    }
     return false;
 }
 
-/* `last` is the channel of the attempt before. */
-static RpcChannel *next_channel(const RpcFuture *call, RpcChannel *last)
+RpcChannel *hedge_successor(const RpcFuture *call, const RpcChannel *channel, const RpcChannel *end)
 {
+    for (RpcChannel *next = channel_successor(channel); next && next != end; next = channel_successor(next))
+        if (!hedge_has_tried(call, next))
+            return next;
+    return channel_successor(channel);
+}
+
+static RpcChannel *next_channel(const RpcFuture *call)
+{
+    RpcChannel *last = call->tried[call->attempt - 1];
     if (channel_successor(last))
-        return channel_successor(last);
+        return hedge_successor(call, last, last);
     return last->balancer ? last->balancer->channels[balancer_choose(last->balancer, call)] : last;
 }
 
@@ -67,8 +77,8 @@ static void hedge_start(RpcFuture *call, RpcChannel *channel)
 
     g_assert(call->attempt < ATTEMPTS_MOST);
     channel->totals->calls.retries += call->attempt > 0;
+    call->tried[call->attempt] = channel;
     call->hedges[call->attempt++] = hedge;
-    call->latest = channel;
     call_attempt(hedge);
 }
 
@@ -77,7 +87,7 @@ static void hedge_due(void *subject)
     RpcFuture *call = subject;
     call->next_hedge = 0;
     if (call_may_try_again(call))
-        hedge_start(call, next_channel(call, call->latest));
+        hedge_start(call, next_channel(call));
 }
 
 void hedges_begin(RpcFuture *call)
@@ -98,7 +108,7 @@ bool hedge_replace(RpcFuture *hedge)
 {
     RpcFuture *call = hedge->call;
     if (call_may_try_again(call)) {
-        RpcChannel *channel = next_channel(call, call->latest);
+        RpcChannel *channel = next_channel(call);
         hedge_end(hedge);
         hedge_start(call, channel);
         return true;

@@ -75,7 +75,7 @@ struct RpcChannel {
     ChannelState state;
     Connection *connection;
     SimTime backoff;            /* delay before the next connection attempt */
-    IpcTimer reconnect, take_over;
+    IpcTimer reconnect, take_over, connect_limit;
     bool was_broken;
     unsigned incarnation;       /* of the server that first answered on this channel; 0: unknown */
     GQueue calls;               /* pending calls */
@@ -103,7 +103,7 @@ struct RpcFuture {
     RpcFuture *call;            /* of an attempt of a hedged call: that call; else NULL */
     bool is_hedged;             /* then only its `hedges` are sent */
     RpcFuture *hedges[ATTEMPTS_MOST];   /* its attempts in their order; NULL: it has ended */
-    RpcChannel *latest;         /* the channel of the last of them */
+    RpcChannel *tried[ATTEMPTS_MOST];   /* their channels, also after they have ended */
     IpcTimer next_hedge;
 };
 
@@ -116,6 +116,17 @@ static inline RpcFuture *call_of(RpcFuture *future)
 static inline bool call_is_resting(const RpcFuture *future)
 {
     return future->backoff || future->is_hedged;
+}
+
+static inline bool channel_races(const RpcChannel *channel)
+{
+    return channel->balancer && channel->balancer->races;
+}
+
+/* True if it goes to the winner of the race.  A later hedge connects to its own server instead. */
+static inline bool call_awaits_race(const RpcFuture *future)
+{
+    return channel_races(future->channel) && (!future->call || future->attempt == 1);
 }
 
 /* A server of datagrams needs no connection. */
@@ -184,24 +195,32 @@ void unread_discard_host(Rpc *rpc, NodeId host);
 void unread_free(Rpc *rpc);                             /* at the end of the run, when they count as in flight */
 
 /* rpc_balancer.c */
-/* Returns the index of the channel for an attempt.  If it can, it avoids the servers at which `hedged` is open. */
+/* Returns the index of the channel for an attempt.  If it can, it avoids the servers that `hedged` has tried. */
 uint32_t balancer_choose(const RpcBalancer *balancer, const RpcFuture *hedged);
 void balancer_update(const RpcChannel *channel);        /* call it when its open calls or its readiness have changed */
 bool balancer_reaches_none(const RpcBalancer *balancer);
 void balancer_attempt_failed(const RpcChannel *channel);
 RpcChannel *channel_successor(const RpcChannel *channel);       /* with failover or RPC_PICK_FIRST; else NULL */
 
+/* rpc_pick_first.c */
+void race_begin(RpcBalancer *balancer);                 /* unless it has begun, or the winner is still connected */
+void race_update(RpcChannel *channel);                  /* call it when it has connected, failed, or ended its backoff */
+
 /* rpc_hedge.c */
 void budget_count(const RpcChannel *channel, bool has_succeeded);       /* call it at the end of an attempt */
 bool call_may_try_again(const RpcFuture *call);         /* it has attempts left, and the budget allows one */
 void hedges_begin(RpcFuture *call);
 void hedges_end(RpcFuture *call);
-bool hedge_is_open_at(const RpcFuture *call, const RpcChannel *channel);
+bool hedge_has_tried(const RpcFuture *call, const RpcChannel *channel);
+/* Like channel_successor(), but passes over the servers that `call` has tried, if there is another one before `end`. */
+RpcChannel *hedge_successor(const RpcFuture *call, const RpcChannel *channel, const RpcChannel *end);
 /* Ends a failed attempt, and starts the next at once.  Returns false and does nothing if it was the call's last hope. */
 bool hedge_replace(RpcFuture *hedge);
 
 /* rpc_channel.c */
 void channel_connect(RpcChannel *channel);
+void channel_take_over_soon(RpcChannel *channel);       /* the calls that wait for any server choose again */
+void channel_reset(RpcChannel *channel);                /* stops connecting, unless somebody waits for this server */
 void channel_close(RpcChannel *channel, bool host_down);
 
 /* rpc_call.c */

@@ -64,7 +64,10 @@ typedef struct {
     uint64_t sndbuf, rcvbuf;        /* buffer sizes in bytes, or STREAM_AUTO; 0: the default of Linux (208 KiB) */
     uint32_t syn_retries;           /* maximum retransmissions of a SYN; stream_defaults has 6 (127 s in total) */
     SimTime rto;                    /* initial retransmission timeout; 0 means 1 s */
-    SimTime user_timeout;           /* maximum time without an acknowledgement; 0: fail after 15 retransmissions */
+    /* As on Linux: the limit for unacknowledged data, a closed window, connecting, and unanswered keepalive probes,
+     * whose number it replaces.  0: data fails after 15 retransmissions. */
+    SimTime user_timeout;
+    bool is_patient;                /* `user_timeout` limits neither connecting nor a closed window */
     SimTime keepalive_idle;         /* idle time before the first keepalive probe; 0: no keepalive */
     SimTime keepalive_interval;     /* time between two keepalive probes */
     uint32_t keepalive_probes;      /* number of unanswered probes after which the connection fails */

@@ -48,12 +48,19 @@ void listener_close(Listener *listener)
 
 /* ---- handshakes ---- */
 
+/* Returns the time at which connecting fails, whatever the number of retransmissions. */
+static SimTime connect_deadline(const Connection *end)
+{
+    bool has_limit = end->state == END_CONNECTING && end->options.user_timeout && !end->options.is_patient;
+    return has_limit ? end->progress + end->options.user_timeout : SIM_NEVER;
+}
+
 static void send_handshake(Connection *end, SegmentKind kind)
 {
     end->base = ipc_now(end->all->ipc);
     if (kind == KIND_SYN) end_tell(end, "stream.syn", end->retries);
     send_control(end, kind);
-    retry_at(end, end->base + end->rto);
+    retry_at(end, MIN(end->base + end->rto, connect_deadline(end)));
 }
 
 Connection *connection_open(Ipc *ipc, NodeId host, Address to, const StreamOptions *options,
@@ -63,6 +70,7 @@ Connection *connection_open(Ipc *ipc, NodeId host, Address to, const StreamOptio
     g_assert(to.host < ipc_hosts(ipc) && ipc_is_up(ipc, host));
     Connection *end = end_new(all, host, to, options);
     end->state = END_CONNECTING;
+    end->progress = ipc_now(ipc);
     end->calls = calls;
     end->user = user;
     send_handshake(end, KIND_SYN);
@@ -179,7 +187,8 @@ void connect_finish(Connection *end, const Segment *segment)
 void connect_timer(Connection *end)
 {
     bool asks = end->state == END_CONNECTING;
-    if (end->retries >= (asks ? end->options.syn_retries : ANSWER_RETRIES)) {
+    bool is_late = ipc_now(end->all->ipc) >= connect_deadline(end);
+    if (is_late || end->retries >= (asks ? end->options.syn_retries : ANSWER_RETRIES)) {
         end_fail(end, IPC_ETIMEDOUT);
         return;
     }

@@ -237,7 +237,7 @@ bool receive_segment(Connection *end, Packet *packet)
     if (end->id == id && end->state == END_OPEN) {
         if (end->blocked && !end->suspect) {
             end->retries = 0;
-            end->progress = end->heard;
+            if (end->options.is_patient) end->progress = end->heard;
         }
         send_acknowledged(end, segment);
     }

@@ -103,7 +103,8 @@ static void give_up_or_repeat(Connection *end, SimTime now)
 {
     SimTime limit = end->options.user_timeout;
     bool is_overdue = limit ? now >= end->progress + limit : end->retries >= RETRIES;
-    if (is_overdue && end_waits_for_link(end, now - end->progress)) {
+    bool has_closed_window = end->blocked && end->una == end->sequence && end->heard > end->progress;
+    if (is_overdue && !has_closed_window && end_waits_for_link(end, now - end->progress)) {
         end->progress = now;
     } else if (is_overdue) {
         end_tell(end, "stream.timeout", end->retries);
@@ -152,7 +153,10 @@ static void keepalive(void *subject)
         end->keep_timer = ipc_kernel_after(end->all->ipc, end->here.host, left, keepalive, end);
         return;
     }
-    if (end->probes >= end->options.keepalive_probes && !end_waits_for_link(end, now - idle_until)) {
+
+    SimTime limit = end->options.user_timeout;
+    bool is_overdue = limit ? end->probes && now - end->heard >= limit : end->probes >= end->options.keepalive_probes;
+    if (is_overdue && !end_waits_for_link(end, now - idle_until)) {
         end_fail(end, IPC_ETIMEDOUT);
         return;
     }

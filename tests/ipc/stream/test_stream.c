@@ -558,6 +558,26 @@ static void keepalive_detects_a_silent_peer(void)
     pair_free(pair);
 }
 
+/* tcp(7): the user timeout overrides keepalive.  Linux checks it when a probe is due, and needs one unanswered probe. */
+static void the_user_timeout_replaces_the_number_of_probes(void)
+{
+    static const struct { uint32_t probes; SimTime limit; const char *log; } rows[] = {
+        { 9, 7 * S, "ETIMEDOUT@7040 " },
+        { 1, 8500 * MS, "ETIMEDOUT@9040 " },
+        { 9, 2 * S, "ETIMEDOUT@6040 " },
+    };
+    for (size_t i = 0; i < G_N_ELEMENTS(rows); i++) {
+        StreamTuning tuning = { .user_timeout = rows[i].limit, .idle = 5 * S, .interval = S, .probes = rows[i].probes };
+        StreamOptions options = stream_tuned(&tuning, false);
+        Pair *pair = pair_connected(&options);
+        say(pair, SERVER, "x");             /* last activity of the client at 40 ms */
+        lab_at(pair->lab, 1 * S, server_down, NULL);
+        lab_run(pair->lab, 100 * S);
+        g_assert_cmpstr(pair->side[CLIENT].log->str, ==, rows[i].log);
+        pair_free(pair);
+    }
+}
+
 static void keepalive_does_not_disturb_an_active_peer(void)
 {
     StreamOptions options = stream_defaults;
@@ -632,6 +652,7 @@ int main(int argc, char **argv)
     CASE(the_user_timeout_starts_when_data_is_sent);
     CASE(a_closed_window_of_a_crashed_peer_fails_the_connection);
     CASE(keepalive_detects_a_silent_peer);
+    CASE(the_user_timeout_replaces_the_number_of_probes);
     CASE(keepalive_does_not_disturb_an_active_peer);
     CASE(a_shutdown_can_follow_a_question_for_room);
     CASE(a_record_costs_little);
