@@ -3,6 +3,9 @@
 #pragma once
 #include "model/model.h"
 
+/* For check(): true if stored results are repeated.  An error that their version did not have must not refuse them. */
+bool model_is_stored(const ModelCheck *check);
+
 /* For build() in the run without failures and loss: returns the result of build() for this section in the real run, which
  * has ended.  Returns NULL in the real run. */
 const void *model_with_failures(const ModelScope *scope);

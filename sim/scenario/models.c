@@ -6,6 +6,7 @@
 #include "core/formatted.h"
 #include "core/suggest.h"
 #include "core/warning.h"
+#include "model/built_in.h"
 #include "model/route.h"
 #include "scenario/make.h"
 #include "scenario/node_names.h"
@@ -16,6 +17,7 @@
 struct ModelCheck {
     const Scenario *scenario;
     const Keys *keys; /* of the section; NULL if nothing is reported */
+    bool is_stored;
 };
 
 const void *model_config(const ModelCheck *check, const char *section, const char *name)
@@ -45,6 +47,8 @@ void model_fault(ModelCheck *check, const char *key, const char *format, ...)
     g_autofree char *what = formatted_arguments(format);
     keys_fault(check->keys, key, "%s", what);
 }
+
+bool model_is_stored(const ModelCheck *check) { return check->is_stored; }
 
 void model_warn(ModelCheck *check, const char *key, const char *format, ...)
 {
@@ -177,7 +181,7 @@ static void check_links(ModelCheck *check, const char *key)
 void fits_target(const Making *making, const Part *part)
 {
     const char *kind = ((const Failure *)part->variant)->target;
-    ModelCheck check = { making->scenario, making_keys(making, "failure", part->name) };
+    ModelCheck check = { making->scenario, making_keys(making, "failure", part->name), false };
     if (keys_given(check.keys, "links")) check_links(&check, "links");
     else if (keys_given(check.keys, "below")) check_host(&check, "below");
     else if (!keys_given(check.keys, "target")) return;
@@ -212,7 +216,8 @@ void fits_models(Making *making)
         const Part *part = making->scenario->models->pdata[i];
         if (!part->config) continue;
         ModelSection section = { part->variant->name, part->name, part->config };
-        ModelCheck check = { making->scenario, making_keys(making, section.section, section.name) };
+        ModelCheck check = { making->scenario, making_keys(making, section.section, section.name),
+                             making->context.stored.values != NULL };
         check_route(&check, &section, part->variant);
         if (model_kind(part->variant)->check) model_kind(part->variant)->check(&section, &check);
     }

@@ -29,6 +29,9 @@ static void errors_are_reported(void)
         { "[binding b]\nsource = rabbit.x\ndestination = rabbit.q\nheaders = a\n", "invalid header 'a'; write KEY:VALUE" },
         { "[producer p]\nprocesses = a\nto = rabbit.none\n", "'rabbit.none'" },
         { "[consumer c]\nprocesses = a\nfrom = rabbit.x\n", "'rabbit.x'" },
+        { "[amqp-queue rabbit.r]\nexclusive = yes\n[consumer c]\nprocesses = w\nfrom = rabbit.r\n", "but 2 do" },
+        { "[amqp-queue rabbit.r]\nexclusive = yes\n[consumer c]\nprocesses = a\nfrom = rabbit.r\n"
+          "[consumer d]\nprocesses = w[0]\nfrom = rabbit.r\n", "the protocol 'broker'" },
         { "[failure f]\nkind = broker-kill\ntarget = hare\n", "unknown [broker] 'hare'" },
     };
     assert_wrong(HEAD RABBIT, rows, G_N_ELEMENTS(rows));
