@@ -26,6 +26,7 @@
 #include "core/facts.h"
 #include "core/message_kinds.h"
 #include "core/phrase.h"
+#include "overlay/built_in.h"
 #include "overlay/chord/chord_table.h"
 
 enum { FIND, FOUND, ASK, LIST, NOTIFY, HINT, PROBE, ASK_JOINING, JOINING }; /* kinds of message */
@@ -295,6 +296,18 @@ static void timer(Node *self, uint32_t tag)
     }
 }
 
+/* Stabilizes at once, so that the ring learns of this node again. */
+static void resume(Node *self, SimTime absence)
+{
+    for (uint32_t i = 0; i < chord_each(self); i++) {
+        ChordTable *table = chord_table(self, i);
+        if (table->joined && table->successor_count)
+            send(self, table, table->successors[0], ASK, 0);
+        else
+            join(self, table);
+    }
+}
+
 static void start(Node *self)
 {
     const ChordConfig *config = overlay_config(self);
@@ -317,6 +330,7 @@ static void start(Node *self)
         overlay_after_random(self, config->stabilise, tag_of(TICK_STABILISE, i));
         overlay_after_random(self, config->fix_fingers, tag_of(TICK_FIX, i));
     }
+    overlay_on_resume(self, resume);
     chord_neighbors_update(self);
 }
 

@@ -26,6 +26,7 @@
 #include "core/memory.h"
 #include "core/message_kinds.h"
 #include "core/phrase.h"
+#include "overlay/built_in.h"
 #include "overlay/kademlia/kademlia_table.h"
 
 enum { FIND, NODES };                                   /* messages */
@@ -258,6 +259,17 @@ static void timer(Node *self, uint32_t tag)
     }
 }
 
+/* Joins through its own table.  The requests of these lookups tell the contacts that this node is back. */
+static void resume(Node *self, SimTime absence)
+{
+    KademliaTable *table = overlay_state(self);
+    if (!table->joined || table->lookup)
+        return;
+
+    table->joined = false;
+    lookup_start(self, identifiers_own(self));
+}
+
 static void start(Node *self)
 {
     const KademliaConfig *config = overlay_config(self);
@@ -269,6 +281,7 @@ static void start(Node *self)
     if (identifiers_ready(self, node_id(self), &at)) kademlia_ready(self);
     else join(self);
     overlay_after_random(self, config->refresh, TICK_REFRESH);
+    overlay_on_resume(self, resume);
 }
 
 static void stop(Node *self)

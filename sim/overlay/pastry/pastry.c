@@ -33,6 +33,7 @@
 #include "core/message_kinds.h"
 #include "core/phrase.h"
 #include "core/send_order.h"
+#include "overlay/built_in.h"
 #include "overlay/pastry/pastry_table.h"
 
 enum { JOIN, ROWS, ASK_LEAVES, LEAVES, ARRIVED, PROBE, ASK_ENTRY, ENTRY, ASK_ROW, ASK_JOINING, JOINING }; /* messages */
@@ -268,6 +269,15 @@ static void timer(Node *self, uint32_t tag)
     overlay_after(self, config->keep_alive, TICK_KEEP_ALIVE);
 }
 
+/* Announces this node again to all that it knows. */
+static void resume(Node *self, SimTime absence)
+{
+    if (((const PastryTable *)overlay_state(self))->joined && overlay_degree(self))
+        join_end(self);
+    else
+        join(self);
+}
+
 static void start(Node *self)
 {
     const PastryConfig *config = overlay_config(self);
@@ -281,6 +291,7 @@ static void start(Node *self)
     if (identifiers_ready(self, node_id(self), &at)) pastry_ready(self, at);
     else join(self);
     overlay_after_random(self, config->keep_alive, TICK_KEEP_ALIVE);
+    overlay_on_resume(self, resume);
 }
 
 static void stop(Node *self)
