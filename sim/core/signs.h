@@ -13,7 +13,7 @@
 #define SUSPECT_BUSY_PARAM(offset) \
     { \
         "suspect-busy", PARAM_BOOL, offset, "no", 0, 0, \
-            "yes: `timeout` also expires if the neighbor's messages only wait in a queue; no: a busy neighbor gives " \
+            "yes: the timeout also expires if the neighbor's messages only wait in a queue; no: a busy neighbor gives " \
             "signs of life, which cost nothing", \
             NULL \
     }

@@ -51,7 +51,7 @@ def slow_links() -> None:
     expect("the queue of an unlimited link costs nothing", PIPE, "producer p: count = 1; size = 10 MB",
            "network: sites = 4; site-upload = 10 Mbit/s; queue = 10 kB", consumer_last_s__c=(8, 8.2))
 
-    pieces = "protocol: over = stream", "network: latency = 50 ms", "workload w: size = 2 MB"
+    pieces = "protocol: over = stream; over-congestion = none", "network: latency = 50 ms", "workload w: size = 2 MB"
     expect("a tiny site queue passes one of 123 pieces per round trip", *pieces,
            "network: sites = 2; site-upload = 100 Mbit/s; site-queue = 10 kB", base=flood,
            latency_mean_ms=(12300, 12600))

@@ -281,9 +281,9 @@ static void impossible_keys_are_refused(void)
     static const struct { uint32_t nodes; const char *keys, *told; } rows[] = {
         { 10, "min-degree=7", "test.ini:2: [overlay] min-degree: 7 is more than 'max-degree' (6); use at most "
                               "'max-degree'" },
-        { 10, "ping=30s", "test.ini:1: [overlay] neighbor-timeout: 30 s by default must be longer than 'ping', which is "
-                          "30 s; otherwise every neighbor would be declared failed.  Set a shorter 'ping' or a longer "
-                          "'neighbor-timeout'" },
+        { 10, "neighbor-timeout=1s", "test.ini:2: [overlay] neighbor-timeout: 1 s must be longer than 'ping', which is "
+                                     "1 s by default; otherwise every neighbor would be declared failed.  Set a shorter "
+                                     "'ping' or a longer 'neighbor-timeout'" },
         { 10, "timeout=30s", "test.ini:2: [overlay] timeout: 30 s must be longer than 'refresh', which is 30 s by "
                              "default; otherwise all members would seem unreachable.  Set a shorter 'refresh' or a "
                              "longer 'timeout'" },

@@ -184,7 +184,10 @@ static void defenses_against_sybils(void)
     const char *keys = "sybils = 20..79\nsubscribe = 0 s\n";
     g_autofree char *open = g_strconcat(keys, "full-mesh-refuses = no\n", NULL);
     g_autofree char *quota = g_strconcat(open, "d-out = 6", NULL);
-    g_autofree char *scores = g_strconcat(keys, "scores = yes\np3-activation = 3 s\np3-threshold = 1", NULL);
+    g_autofree char *scores = g_strconcat(keys,
+                                          "scores = yes\np3-weight = -0.25\np3b-weight = -0.25\n"
+                                          "p3-activation = 3 s\np3-threshold = 1",
+                                          NULL);
     g_autofree char *better = g_strconcat(open,
                                           "scores = yes\nopportunistic-threshold = 1\n"
                                           "opportunistic-heartbeats = 2",

@@ -11,7 +11,7 @@ static const struct {
     const char *table; /* the section, and the kind if the key belongs to one */
     const char *key;
     const char *value;
-    const char *until; /* the last version with this default; NULL: all that did not store it */
+    const char *until; /* the last version with this default, or without the key; NULL: all that stored no defaults */
 } old_defaults[] = {
     { "scenario", "replications", "10", NULL },
     { "scenario", "ties", "by-number", NULL },
@@ -19,8 +19,15 @@ static const struct {
     { "network matrix", "diagonal", "ignore", NULL },
     { "overlay", "join", "0 s", "0.7.0" },
     { "overlay file", "numbers", "position", NULL },
+    { "overlay narada", "neighbor-timeout", "30 s", NULL },
+    { "overlay narada", "ping", "10 s", NULL },
+    { "overlay narada", "suspect-busy", "yes", "2.0.0" },
+    { "overlay narada", "ways", "known", NULL },
     { "overlay nice", "heartbeat", "5 s", NULL },
     { "overlay nice", "suspect-busy", "yes", NULL },
+    { "protocol", "over-congestion", "none", NULL },
+    { "protocol gossipsub", "p3-weight", "-0.25", NULL },
+    { "protocol gossipsub", "p3b-weight", "-0.25", NULL },
     { "protocol mesh-pull", "announce", "immediate", NULL },
     { "protocol mesh-pull", "requests", "5", NULL },
     { "protocol mesh-pull", "suspect-busy", "yes", NULL },
@@ -42,9 +49,9 @@ StoredValues *database_values(sqlite3 *db)
     g_autofree char *fallbacks = database_meta(db, META_FALLBACKS);
     StoredValues *stored = stored_values_new(derived, fallbacks, g_strcmp0(version, BANYAN_VERSION) == 0);
 
-    for (size_t i = 0; !fallbacks && i < G_N_ELEMENTS(old_defaults); i++) {
+    for (size_t i = 0; i < G_N_ELEMENTS(old_defaults); i++) {
         const char *until = old_defaults[i].until;
-        if (!until || !version || strverscmp(version, until) <= 0)
+        if (until ? !version || strverscmp(version, until) <= 0 : !fallbacks)
             stored_values_set(stored, old_defaults[i].table, old_defaults[i].key, old_defaults[i].value);
     }
     return stored;

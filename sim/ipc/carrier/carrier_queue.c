@@ -14,6 +14,7 @@ static void manage(CarrierEnd *end)
     unlimited.max_depth = 0;
     MqManagerSettings settings = mq_manager_defaults;
     settings.client_port = CARRIER_PORT;
+    settings.congestion = end->carrier->settings.congestion;
     end->own = mq_manager_new(end->carrier->ipc, end->host, name, &settings);
     (void)mq_define_local(end->own, "in", &unlimited);
 }

@@ -249,6 +249,7 @@ void sender_attempt(MqChannel *channel)
         .label = queue_pdu_label,
     };
     StreamOptions options = stream_tuned(NULL, channel->settings.overlay);
+    options.congestion = channel->manager->congestion;
     ipc_cancel(channel->manager->ipc, &channel->retry_timer);
     channel->counts.attempts++;
     channel_state(channel, MQ_STARTING);

@@ -2,6 +2,7 @@
 #include "scenario/defaults/transport.h"
 
 #include "core/defaults.h"
+#include "ipc/carrier/carrier.h"
 #include "scenario/advice.h"
 #include "scenario/effect/effects.h"
 #include "scenario/layers.h"
@@ -25,13 +26,18 @@ bool scenario_cuts_links(const Scenario *scenario)
     return has_failure_with(scenario, TRAIT_CUTS_LINKS);
 }
 
-bool scenario_loses_messages(const Scenario *scenario)
+static bool loses_at_random(const Scenario *scenario)
 {
     const NetworkSettings *network = &scenario->network;
     bool loses = loss_any(&network->loss);
     for (uint32_t i = 0; i < network->link_count; i++)
         loses |= network->links[i].loses && loss_any(&network->links[i].loss);
-    return loses || has_failure_with(scenario, TRAIT_LOSES_MESSAGES) || scenario_cuts_links(scenario);
+    return loses || has_failure_with(scenario, TRAIT_LOSES_MESSAGES);
+}
+
+bool scenario_loses_messages(const Scenario *scenario)
+{
+    return loses_at_random(scenario) || scenario_cuts_links(scenario);
 }
 
 bool scenario_has_connections(const Scenario *scenario)
@@ -249,8 +255,25 @@ static void check_timeout(const Plan *plan, const GPtrArray *settings, bool asks
         report_timeout(plan, &by_dynamic, asks_for_over, faults);
 }
 
+/* A call is one datagram of any size, so loss would hit a large message no harder than a small one. */
+static void check_calls(const Plan *plan, const GPtrArray *settings, Faults *faults)
+{
+    for (uint32_t i = 0; i < settings->len; i++) {
+        const Scenario *row = plan->scenarios[i];
+        const Entry *over = ini_entry(settings->pdata[i], "protocol", NULL, "over");
+        if (over && row->protocol_settings.over == CARRIER_RPC && packets_of(row) == PACKETS_LARGE &&
+            loses_at_random(row))
+            faults_add(
+                faults, over->line, "protocol", "over",
+                "'rpc' is not supported with loss and packets of more than 14,480 bytes, because it sends each as "
+                "one datagram; use stream or connection, or set more 'packets' in [workload]");
+    }
+}
+
 void transport_check(const Plan *plan, const GPtrArray *settings, Faults *faults)
 {
+    check_calls(plan, settings, faults);
+
     bool asks_for_over = any_row(plan, scenario_loses_messages) && check_over(plan, settings, faults);
     if (any_row(plan, scenario_cuts_links))
         check_timeout(plan, settings, asks_for_over, faults);
