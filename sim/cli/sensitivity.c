@@ -180,8 +180,6 @@ static bool prepare(const Experiment *experiment, Sensitivity *sensitivity, GErr
     sensitivity_judge(sensitivity, samples);
 
     g_autoptr(GPtrArray) remarks = remark_texts(samples);
-    if (headline_differs(samples) && strcmp(sensitivity->metrics[0], HEADLINE_OF_FAILURE) != 0)
-        g_ptr_array_add(remarks, g_strdup(HEADLINE_NOTE));
     g_ptr_array_extend_and_steal(remarks, absence_sentences(samples));
     print_notes(remarks, NULL);
 

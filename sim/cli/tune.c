@@ -39,10 +39,6 @@ static GPtrArray *notices_of(const Tuning *tuning)
     if (lateness)
         notices_add(notices, NOTICE_NOTE, "%s", lateness);
 
-    g_autofree char *stream = expectation_stream_note(tuning->plan, tuning->samples);
-    if (stream)
-        notices_add(notices, NOTICE_NOTE, "%s", stream);
-
     g_autofree char *absent = absence_sentence(tuning->samples);
     if (absent)
         notices_add(notices, NOTICE_NOTE, "%s", absent);

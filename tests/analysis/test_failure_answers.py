@@ -7,7 +7,6 @@ from typing import Any
 
 from lab import HERE, SLOW, ask, banyan, check, end, equal, run, text, write
 
-NOTE = re.compile("note: .*whole stream.*delivery_ratio_failure")
 BASE = ("[scenario]\nreplications = 10\n[network]\nlatency = 10 ms\n[workload w]\nkind = publish\nduration = 12 s\n"
         "[failure f]\nkind = crash\nnodes = 1\nat = 4.5 s\n[overlay]\nnodes = 13\n")
 TREE = "kind = kary-tree\narity = 3\n[protocol]\nkind = tree\n"
@@ -71,20 +70,22 @@ def interruption_as_goal() -> None:
     goals = GOAL.format("interruption_ms", "lt", "6000") + GOAL.format("delivery_ratio_failure", "ge", "50 %").replace(
         " e]", " f]")
     own = BASE + TREE + variants + goals
-    status, answer, said = search("choose", write("s.ini", own))
+    status, answer, _ = search("choose", write("s.ini", own))
     verdicts = {family["family"]: family["verdict"] for family in answer["families"]}
-    check(verdicts["plain"] != "meets" == verdicts["repaired"] and not NOTE.search(said), "so does choose", answer)
+    check(verdicts["plain"] != "meets" == verdicts["repaired"], "so does choose", answer)
     equal(list(answer["families"][0]["goals"]), ["e", "f"], "it adds no goal on the whole stream")
 
 
-def whole_stream() -> None:
-    for at, noted in ("4.5 s", True), ("0 s", False):
-        file = write("s.ini", BASE.replace("4.5 s", at) + TREE + GOAL.format("delivery_ratio", "ge", "50 %"))
-        commands = [("tune", "--fresh"), ("worst", "--crash", "1")]
-        if noted or SLOW:
-            commands += [("choose", "--fresh"), ("sensitivity", "--fresh")]
-        said = {words[0]: bool(NOTE.search(banyan(*words, file, "-j", 1).stderr)) for words in commands}
-        equal(said, dict.fromkeys(said, noted), f"with a crash at {at}, the note on the whole stream is {noted}")
+def late_failure() -> None:
+    """The plain tree reaches 8 of 11 receivers with the last 8 publications, which is 94 % of all deliveries."""
+    late = BASE.replace("12 s", "40 s").replace("4.5 s", "32 s") + TREE + GOAL.format("delivery_ratio", "ge", "90 %")
+    file = write("s.ini", late + "[variant plain]\n[variant healing]\nprotocol.repair = root\nprotocol.recover = yes\n")
+    equal([(setting["variant"], setting["verdict"]) for setting in search("tune", file)[1]["settings"]],
+          [("plain", "misses"), ("healing", "meets")], "tune holds a goal from the failure on")
+
+    verdicts = {family["family"]: family["verdict"] for family in search("choose", file)[1]["families"]}
+    check(verdicts["plain"] != "meets" == verdicts["healing"], "so does choose", verdicts)
+    check("whole stream" in banyan("worst", "--crash", 1, file, "-j", 1).stderr, "worst says what its ratios cover")
 
 
 def packets() -> None:
@@ -110,7 +111,7 @@ def remedies() -> None:
     check(re.search(r"(?s)none.*repair = grandparent.*with.*recover = yes", screen), "the screen says so", screen)
 
 
-for test in strict, silenced_source, interruption_as_goal, whole_stream, remedies:
+for test in strict, silenced_source, interruption_as_goal, late_failure, remedies:
     test()
 if SLOW:
     packets()

@@ -25,7 +25,7 @@ def confirm(what, keys, wanted, ratio, where=""):
 missed = confirm("a buffer of 64, plus the 292 publications within the partition and a retry",
                  "[overlay] kind = star; [protocol] kind = tree; recover = yes; [workload w] publications = 400; "
                  "interval = 1 s; [failure f] kind = partition; nodes = 2; at = 10.5 s; until = 300.5 s",
-                 ["protocol.buffer=356"], "delivery_ratio_failure")
+                 ["protocol.buffer=356"], "delivery_ratio_since")
 equal(missed, 0, "it recovers everything")
 
 missed = confirm("GossipSub's cache grows by the 20 heartbeats of the partition",
@@ -33,13 +33,13 @@ missed = confirm("GossipSub's cache grows by the 20 heartbeats of the partition"
                  "heartbeat = 2 s; [scenario] duration = 120 s; "
                  "[workload w] publications = 200; interval = 500 ms; start = 5 s; "
                  "[failure f] kind = partition; nodes = 2; at = 10.2 s; until = 50.2 s",
-                 ["protocol.mcache-len=25", "protocol.mcache-gossip=23"], "delivery_ratio_failure")
+                 ["protocol.mcache-len=25", "protocol.mcache-gossip=23"], "delivery_ratio_since")
 equal(missed, 0, "it recovers everything")
 
 confirm("real GossipSub has connections",
         "[overlay] kind = complete; nodes = 4; [protocol] kind = gossipsub; preset = go; [workload w] "
         "publications = 30; interval = 1 s; [failure f] kind = partition; nodes = 2; at = 10 s; until = 20 s",
-        ["protocol.over=connection"], "delivery_ratio_failure")
+        ["protocol.over=connection"], "delivery_ratio_since")
 
 LOSSY = ("[overlay] kind = star; nodes = 30; [protocol] kind = tree; recover = yes; [network] loss = 10 %; "
          "[workload w] publications = 3; interval = 1 s; [scenario] replications = 3; drain = 20 s")
@@ -55,7 +55,7 @@ SHORT = ("[overlay] kind = pastry; nodes = 30; [protocol] kind = splitstream; st
          "[workload w] publications = 50; interval = 200 ms; [failure f] kind = crash; fraction = 30 %; at = 2 s")
 says(0, "the stream ended before the timeout of 30 s", "a note names the timeout", "run", scenario(SHORT), "-j", 1)
 confirm("a timeout below the old heartbeat", SHORT, ["protocol.timeout=2 s", "protocol.heartbeat=500 ms"],
-        "delivery_ratio_failure")
+        "delivery_ratio_since")
 
 confirm("the swept fanout that reaches most, and not the swept number of nodes",
         "[overlay] kind = complete; [protocol] kind = gossip; [sweep] overlay.nodes = 2, 40; protocol.fanout = 1, 9, 3",

@@ -30,7 +30,7 @@ recover-after = 15 s
 
 def missed(*settings):
     rows = run(TREE, "-j1", *(f"--set={setting}" for setting in settings))
-    return dict(rows("SELECT replication, 1 - value FROM outcome WHERE metric = 'delivery_ratio_failure' ORDER BY 1"))
+    return dict(rows("SELECT replication, 1 - value FROM outcome WHERE metric = 'delivery_ratio_since' ORDER BY 1"))
 
 
 def printed(screen, label):
@@ -53,8 +53,8 @@ for remedy in remedies:
           f"{label}: JSON", remedy)
     check(abs(printed(screen, label) - after) < 0.00051, f"{label}: the screen", (after, screen))
 
-check("failure (2 s to 17 s)" in " ".join(screen.split()), "the title has the period of the failure", screen)
-says(0, "during the failure Mean", "but not if it differs between the runs", "why", TREE, "-j1",
+check("from 2 s on" in " ".join(screen.split()), "the title has the time of the failure", screen)
+says(0, "from 1 s on", "or the earliest that can be drawn", "why", TREE, "-j1",
      "--set=failure.c.at=uniform(1 s, 3 s)")
 
 # Each copy fills the uplink for 1 s.  With `suspect-busy`, nodes give up busy neighbors.

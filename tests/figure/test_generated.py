@@ -30,8 +30,9 @@ RUNS = """SELECT id FROM run WHERE variant = ?1 AND round(100 * json_extract(poi
 CELLS = """SELECT variant, CAST(round(100 * json_extract(point, '$."network.loss"')) AS INTEGER),
            json_extract(point, '$."overlay.nodes"') FROM run GROUP BY variant, point ORDER BY variant, min(id)"""
 LABELS = {  # the first match counts
-    "latency p99 during": "latency_failure_p99_ms", "busiest sender": "out_degree_max",
-    "during failure": "delivery_ratio_failure", "delivery ratio": "delivery_ratio",
+    "latency p99 from": "latency_since_p99_ms", "busiest sender": "out_degree_max",
+    "from first failure": "delivery_ratio_since", "during failure": "delivery_ratio_during",
+    "delivery ratio": "delivery_ratio",
     "latency p99": "latency_p99_ms", "latency p50": "latency_p50_ms",
     "interruption": "interruption_ms",
     "all messages per delivery": "all_messages_per_delivery", "per byte": "bytes_per_byte",
@@ -85,7 +86,7 @@ def leading_columns(headings):
     """Returns the metrics of the summary figure's ratio and latency, by their columns in the first table."""
     drawn = [row["metric"] for row in data("summary")]
     times = [i for i, heading in enumerate(headings) if re.search(r"\(m?s\)", heading)]
-    latency = times[0] if drawn[0] == "delivery_ratio_failure" else times[-1]
+    latency = times[0] if drawn[0] == "delivery_ratio_since" else times[-1]
     return {3: drawn[0], latency: next(metric for metric in drawn if metric.startswith("latency"))}
 
 
@@ -246,9 +247,6 @@ class Results:
                     columns[-1] = "bytes_per_byte"
                 for i, metric in columns.items():
                     self.marks[cell][metric] = "".join(mark for mark in MARKS if mark in row[i] + row[2])
-
-                # Where the maximum latency replaces the p99, it covers the same deliveries.
-                self.marks[cell].setdefault("latency_p99_ms", self.marks[cell]["latency_max_ms"])
 
     def check_marks(self, words, cell, metric):
         for mark in self.marks[cell][metric]:

@@ -158,7 +158,7 @@ equal(files(on_terminal())[:2], ["interruption", "time"], "another figure of the
 
 study(CRASH + RING, "hops_mean")
 equal(files(on_terminal())[0], "summary", "answer asks for another metric")
-equal(panels(), ["hops_mean", "delivery_ratio_failure", "latency_failure_p99_ms", "bytes_per_byte"],
+equal(panels(), ["hops_mean", "delivery_ratio_since", "latency_since_p99_ms", "bytes_per_byte"],
       "which gets the first panel")
 
 study(RING, "load_gini, load_max")

@@ -29,8 +29,7 @@ check(title.endswith("(ms)") and value == "–", "the empty panel has no scale",
 plot(NO_SERVER + "[plot own]\ny = rpc_latency_mean_ms\n", 2, "a written figure without values is an error")
 
 plot(ALL_DOWN, 0, "all receivers are down during the failure")
-check("no receiver" in texts("summary") and any(row["metric"] == "latency_p99_ms" for row in data("summary")),
-      "the summary says so, and shows the latency of the whole stream", texts("summary"))
+check("no receiver" in texts("summary"), "the summary says so", texts("summary"))
 
 table = Path("out/plots/summary.table.md").read_text(encoding="utf-8")
 check("| no receiver |" in table, "the table for a paper has the reason too", table)

@@ -13,24 +13,14 @@ from document_reader import markdown_tables
 from lab import ask, check, end, equal, query, text
 
 TREE = "[overlay] kind = kary-tree; arity = 2; nodes = 15; [protocol] kind = tree; repair = grandparent; "
-SPLIT = TREE + "recover = yes; [record] deliveries = yes; [workload w] publications = 600; " \
+SPLIT = TREE + "recover = yes; [record] deliveries = yes; [workload w] publications = 60; " \
                "[failure f] kind = partition; nodes = 2, 5, 6, 11..14; at = 10 s; until = 20 s; "
 OUTAGE = TREE + "[workload w] publications = 60; [failure f] kind = crash; nodes = 1; at = 5 s; recover-after = 5 s; "
-ATTACK = "[failure a] kind = attack; count = 3; at = 5 s; recover-after = 2 s; "
-OF_FAILURE = ["delivery_ratio_failure", "latency_failure_p99_ms"]
-OF_STREAM = ["delivery_ratio", "latency_max_ms"]
+OF_FAILURE = ["delivery_ratio_since", "latency_since_p99_ms"]
 
 
 def screen(keys):
     return " ".join(text("run", scenario(keys), "-o", "out", "--fresh", "-j", 1).split())
-
-
-def leads_with_failure(keys):
-    """Otherwise the first table has the ratio of the whole stream."""
-    command = ("run", scenario(keys), "-o", "out", "-j", 1)
-    leading = markdown_tables(text(*command, "--fresh", "--format", "md"))[0]
-    whole, = markdown_tables(text(*command, "--metric", "delivery_ratio", "--format", "md"))
-    return [row[1] for row in leading.rows] != [row[1] for row in whole.rows]
 
 
 def has(output, pattern, what):
@@ -49,7 +39,7 @@ def figure(name):
 
 def panels():
     metrics = dict.fromkeys(row["metric"] for row in figure("summary"))
-    return [metric for metric in metrics if metric != "delivery_ratio_after"][:2]
+    return [metric for metric in metrics if metric != "delivery_ratio_during"][:2]
 
 
 def slowest_ms(since, until, where="1"):
@@ -61,45 +51,18 @@ def latency_during_the_failure():
     shown = screen(SPLIT + "[variant a]; [variant b] network.latency = 20 ms")
     late = slowest_ms(10, 20, "variant = 'a'")
     rounded = rf"{late // 1000:.0f}[,.]\d"
-    has(shown, rf" a 100\.0 {rounded}", "100 % stands beside the late deliveries")
+    has(shown, rf" a 100\.0 100\.0 {rounded}", "100 % stands beside the late deliveries")
     has(text("compare", "out", "--details"), rf" 100\.0.* {rounded}", "so it does in compare")
     has(" ".join(markdown_tables(report())[0].rows[0]), rf"^a .* {rounded}", "and in the report")
     equal(panels(), OF_FAILURE, "the summary figure has both metrics")
 
 
 def one_period():
-    shown = screen(SPLIT + "[sweep] failure.f.until = 15 s, 20 s")
-    for until in 15, 20:
-        late = slowest_ms(0, 600, f"point LIKE '%{until}%'")
-        has(shown, rf" {until} s 100\.0 [^s]*? {late // 1000:.0f}[,.]\d",
-            f"a partition until {until} s leads with the maximum latency")
-
-    screen(OUTAGE + "[sweep] failure.f.recover-after = 5 s, 10 s, 40 s")
+    screen(OUTAGE + "[sweep] failure.f.recover-after = 2 s, 5 s, 40 s")
     text("plot", "out")
-    equal(panels(), OF_STREAM, "the figure of several outages has the whole stream")
-    ratios = [float(row["mean"]) for row in figure("summary") if row["metric"] == "delivery_ratio"]
+    equal(panels(), OF_FAILURE, "the figure of several outages has the window")
+    ratios = [float(row["mean"]) for row in figure("summary") if row["metric"] == OF_FAILURE[0]]
     check(ratios == sorted(ratios, reverse=True), "a longer outage does not look better", ratios)
-
-    other = "[variant a]; [variant b] "
-    for what, keys, by_failure in (
-            ("another start", "[sweep] failure.f.at = 5 s, 30 s", False),
-            ("a start at 0 s", "[sweep] failure.f.at = 0 s, 30 s", False),
-            ("a later failure", other + "failure.g.kind = crash; failure.g.nodes = 14; failure.g.at = 20 s", False),
-            ("a slower attack", ATTACK + "[sweep] failure.a.every = 2 s, 20 s", False),
-            ("a longer attack", ATTACK + "every = 9 s; [sweep] failure.a.count = 1, 3", False),
-            ("a larger attack at one time", ATTACK + "[sweep] failure.a.count = 1, 3", True),
-            ("a spike that recurs", "[failure s] kind = spike; extra = 1 s; at = 5 s; lasting = 2 s; " + other +
-             "failure.s.every = 20 s", False),
-            ("another spelling", other + "failure.f.at = 5000 ms", True),
-            ("other nodes", other + "failure.f.nodes = 2", True),
-            ("another rate of publications", other + "workload.w.interval = 500 ms", True),
-            ("drawn times", "[failure f] at = uniform(5 s, 30 s); " + other + "overlay.arity = 3", True)):
-        equal(leads_with_failure(OUTAGE + keys), by_failure,
-              f"with {what}, the {'failure' if by_failure else 'whole stream'} leads")
-
-    shown = screen(TREE + "[failure f] kind = crash; nodes = 14; [variant a]; "
-                   "[variant b] failure.g.kind = crash; failure.g.nodes = 1; failure.g.at = 5 s")
-    has(shown, r" a .*100\.0# ", "a baseline without a failure in mid-stream has no other period")
 
 
 def pooled_costs():

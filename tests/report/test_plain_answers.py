@@ -166,7 +166,7 @@ def missing_value():
                "op = ge; value = 0", "--minimize", "latency_p99_ms", command="tune"), never="–")
 
     said(f"replications = 2; {FIXED}; {TREE}; {STREAM}; [failure f]; kind = crash; fraction = 100 %; at = 2 s")
-    ratio = ask("run", "s.ini", "-o", "out")["variants"][0]["metrics"]["delivery_ratio_failure"]
+    ratio = ask("run", "s.ini", "-o", "out")["variants"][0]["metrics"]["delivery_ratio_since"]
     equal((ratio["mean"], ratio.get("pooled", "absent")), (None, None), "a ratio without a value keeps all its fields")
 
     crash = f"replications = 1; {FIXED}; {TREE}; {STREAM}; [failure f]; kind = crash"

@@ -189,7 +189,7 @@ static void add_cell(Table *table, const Choice *choice, const Standing *standin
     }
 
     g_auto(CellText) text =
-        value_cell(&cell.estimate, scale_of(choice, metric), summary_symbols(cell.marks & MARKS_AFTER_NUMBER));
+        value_cell(&cell.estimate, scale_of(choice, metric), summary_symbols(cell.marks & MARKS_STARRED));
     table_add_value(table, &text, false);
     table_explain_symbols(table, cell.marks);
 }

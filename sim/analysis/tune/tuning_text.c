@@ -213,7 +213,7 @@ static void add_cell(Table *table, const Tuning *tuning, const Candidate *settin
     if (tuning_find_row(tuning, setting, &variant, &point))
         marks = cell_beside_goal(tuning->samples, variant, point, metric).marks;
 
-    cell->mark = summary_symbols(marks & MARKS_AFTER_NUMBER);
+    cell->mark = summary_symbols(marks & MARKS_STARRED);
     table_add_value(table, cell, false);
     table_explain_symbols(table, marks);
 }

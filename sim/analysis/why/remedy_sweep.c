@@ -14,7 +14,7 @@ static double stored_missed(const Samples *samples, const MissTable *table, uint
     if (v < 0 || p < 0)
         return NAN;
 
-    double ratio = table->during_failure ? samples_named(samples, (guint)v, (guint)p, HEADLINE_OF_FAILURE).value : NAN;
+    double ratio = table->has_window ? samples_named(samples, (guint)v, (guint)p, HEADLINE_SINCE).value : NAN;
     return 1 - (isnan(ratio) ? samples_named(samples, (guint)v, (guint)p, "delivery_ratio").value : ratio);
 }
 

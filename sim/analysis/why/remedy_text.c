@@ -124,9 +124,9 @@ static void explain_effects(Table *rows, const Remedies *remedies)
 }
 
 /* The latency is that of the deliveries whose misses the table counts. */
-static const char *latency_metric(const MissTable *table, const Remedies *remedies)
+static const char *latency_metric(const MissTable *table)
 {
-    return table->during_failure && !remedies->workload ? headline_latency(remedies->samples) : "latency_p99_ms";
+    return table->has_window ? HEADLINE_LATENCY : "latency_p99_ms";
 }
 
 /* A wrapped line could not be copied, so each has a row. */
@@ -144,19 +144,18 @@ static void add_further_lines(Table *rows, const MissTable *table, uint32_t vari
 static guint marks_of_misses(const Remedies *remedies, guint row)
 {
     guint of_ratio = cell_judge(remedies->samples, row, 0, remedies->ratio).marks;
-    return marks_of_row(remedies->samples, row, 0) | (of_ratio & (1U << MARK_ABSENCE | 1U << MARK_WHOLE_STREAM));
+    return marks_of_row(remedies->samples, row, 0) | (of_ratio & 1U << MARK_ABSENCE);
 }
 
 static Table *remedy_table(const MissTable *table, const MissColumn *column)
 {
     const Remedies *remedies = column->remedies;
     const Samples *samples = remedies->samples;
-    bool covers_more = table->during_failure && remedies->workload;
     Table *rows = table_new("");
     table_column(rows, 'l', "change", "");
-    table_column(rows, 'r', covers_more ? "missed in the whole stream (%)" : "missed" NO_BREAK "(%)", "");
+    table_column(rows, 'r', "missed" NO_BREAK "(%)", "");
 
-    const char *prices[PRICES] = { latency_metric(table, remedies), headline_cost(samples) };
+    const char *prices[PRICES] = { latency_metric(table), headline_cost(samples) };
     Scale scales[PRICES];
     for (int m = 0; m < PRICES; m++) {
         scales[m] = cell_scale(samples, prices[m]);
@@ -190,13 +189,10 @@ static Table *remedy_table(const MissTable *table, const MissColumn *column)
 }
 
 /* Says how the deliveries that judge a change differ from those of the table of causes. */
-static void add_scope(Document *document, const MissTable *table, const Remedies *remedies, const WhyQuestion *question)
+static void add_scope(Document *document, const Remedies *remedies, const WhyQuestion *question)
 {
     if (question->publication != PUBLICATION_NONE)
         document_line(document, "These numbers are not limited to publication %u.", question->publication);
-    if (remedies->workload && table->during_failure)
-        document_line(document,
-                      "The misses cover all publications of the workload, not only those during the failure.");
     if (remedies->workload && remedies->helpful->len)
         document_line(document, "Latency and cost cover all workloads.");
 }
@@ -211,7 +207,7 @@ static void add_helpful(Document *document, const MissTable *table, const MissCo
         document_line(document, "%s", runs);
     }
 
-    add_scope(document, table, column->remedies, question);
+    add_scope(document, column->remedies, question);
     document_table(document, NULL, remedy_table(table, column));
     for (guint i = 0; i < column->remedies->helpful->len; i++)
         add_zipped_lines(document, table, column->variant, column->remedies->helpful->pdata[i]);
@@ -228,7 +224,7 @@ static void add_rejected(Document *document, const MissTable *table, const MissC
     g_autofree char *list = layout_list(changes);
     document_line(document, "Banyan tried %s, but %s %.0f" NO_BREAK "%% of the misses in the repeated runs.", list,
                   changes->len > 1 ? "none of these prevented" : "this did not prevent", 100 * REMEDY_HELPS);
-    add_scope(document, table, remedies, question);
+    add_scope(document, remedies, question);
 }
 
 void remedies_add(Document *document, const MissTable *table, const WhyQuestion *question)

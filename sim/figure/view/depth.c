@@ -67,8 +67,8 @@ static void describe(PlotCurves *chart, PlotSheet *sheet, double first_shared)
                        "The depth is the fewest hops from the source in the overlay, before any failure or repair.");
     if (isfinite(first_shared))
         plot_sheet_explain(sheet, "From %.0f on, a point pools the depths between two powers of 2.", first_shared);
-    if (headline_is_of_failure(chart->samples)) {
-        plot_sheet_explain(sheet, "The curves cover the whole stream, not only the failure.");
+    if (headline_has_window(chart->samples)) {
+        plot_sheet_explain(sheet, "The curves cover the whole stream, also before the failure.");
         chart->heading = "whole stream";
     }
     remark_missing(chart, sheet);

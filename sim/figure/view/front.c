@@ -406,8 +406,8 @@ bool plot_front_suits(const PlotAsk *ask, const PlotRoles *roles)
 
 static bool is_delivery_ratio(const char *metric)
 {
-    return metric_is_reach(measure_find(metric)) || g_str_equal(metric, HEADLINE_OF_FAILURE) ||
-           g_str_equal(metric, HEADLINE_DURING);
+    return metric_is_reach(measure_find(metric)) || g_str_equal(metric, HEADLINE_SINCE) ||
+           g_str_equal(metric, HEADLINE_OF_FAILURE) || g_str_equal(metric, HEADLINE_DURING);
 }
 
 PlotSheet *plot_front_of_roles(Samples *samples, const PlotAsk *ask, const PlotRoles *roles, bool *named)

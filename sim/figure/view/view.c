@@ -397,8 +397,8 @@ void view_describe(PlotSheet *sheet, const char *what, const char *by, const Plo
 
 void view_explain_stream(PlotSheet *sheet, const PlotRoles *roles)
 {
-    if (g_strv_contains((const char *const *)roles->metrics, "delivery_ratio") && headline_differs(roles->samples))
-        plot_sheet_explain(sheet, "The ratio covers the whole stream, not only the failure.");
+    if (g_strv_contains((const char *const *)roles->metrics, "delivery_ratio") && headline_has_window(roles->samples))
+        plot_sheet_explain(sheet, "The ratio covers the whole stream, also before the failure.");
 }
 
 RunCount view_runs(const PlotRoles *roles, const char *metric)

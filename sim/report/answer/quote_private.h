@@ -62,7 +62,7 @@ typedef struct {
 } Wording;
 
 /* With `follows_share`, the line above names the receivers or calls. */
-Wording answer_wording(const Samples *samples, const OverviewColumn *column, const GArray *group, bool follows_share);
+Wording answer_wording(const Samples *samples, const OverviewColumn *column, bool follows_share);
 
 bool column_is_success(const OverviewColumn *column); /* a share of which more is better */
 bool column_is_latency(const OverviewColumn *column); /* a metric, as opposed to the time of a share */
@@ -72,9 +72,6 @@ char *answer_subject_name(const Overview *overview, const OverviewColumn *column
 
 /* The cell with its marks and its unit, or words that say why it has no number. */
 char *answer_value(const Overview *overview, const OverviewColumn *column, RowId row);
-
-/* The number of rows whose leading share covers only the publications of a failure. */
-guint group_count_periods(const Samples *samples, const GArray *group);
 
 /* The label of the variant. */
 char *answer_name(const Overview *overview, RowId row);

@@ -22,21 +22,13 @@ G_GNUC_PRINTF(1, 2) static const char *interned(const char *format, ...)
     return g_intern_string(text);
 }
 
-guint group_count_periods(const Samples *samples, const GArray *group)
-{
-    guint count = 0;
-    for (guint i = 0; i < group->len; i++)
-        count += row_facts(samples, group_row(group, i).variant, group_row(group, i).point)->due_during > 0;
-    return headline_is_of_failure(samples) ? count : 0;
-}
-
-static Wording wording_of_share(const Samples *samples, const char *metric, const GArray *group)
+static Wording wording_of_share(const Samples *samples, const char *metric)
 {
     Wording words = { "Delivery", "", { "delivers", "deliver" }, "", "", " of the receivers" };
-    if (g_str_equal(metric, overview_delivery(samples))) {
+    if (g_str_equal(metric, headline_metric(samples))) {
         words.verb = (Verb){ "reaches", "reach" };
-        if (group_count_periods(samples, group) == group->len)
-            words.rest = interned("%s of publications sent %s", words.rest, overview_period(samples));
+        if (headline_has_window(samples))
+            words.rest = interned("%s of publications sent %s", words.rest, headline_window_words(samples));
         return words;
     }
 
@@ -52,7 +44,7 @@ static Wording wording_of_share(const Samples *samples, const char *metric, cons
     return words;
 }
 
-/* Beside the share of a failure, the reader must learn that a metric covers more. */
+/* Beside the share of the window, the reader must learn that a metric covers more. */
 static bool covers_whole_stream(const char *metric)
 {
     static const char *const of_stream[] = { "delivery_ratio", "delivery_ratio_stayed", "delivery_ratio_all", NULL };
@@ -61,7 +53,7 @@ static bool covers_whole_stream(const char *metric)
     return g_strv_contains(of_stream, share);
 }
 
-static Wording wording_of_metric(const Samples *samples, const char *metric, const GArray *group)
+static Wording wording_of_metric(const Samples *samples, const char *metric)
 {
     const Verb has = { "has", "have" };
     if (g_str_equal(metric, "bytes_per_byte") && measure_is_built_in(metric))
@@ -75,7 +67,7 @@ static Wording wording_of_metric(const Samples *samples, const char *metric, con
     if (account_counts_duplicates(metric))
         return (Wording){ "Duplicates", "", has, "", "", interned(" %s per run", heading) };
 
-    bool is_of_stream = covers_whole_stream(metric) && group_count_periods(samples, group) > 0;
+    bool is_of_stream = covers_whole_stream(metric) && headline_has_window(samples);
     const char *topic = interned("%s%s: ", heading, is_of_stream ? " (all publications)" : "");
 
     const char *label = "Result";
@@ -86,14 +78,14 @@ static Wording wording_of_metric(const Samples *samples, const char *metric, con
     return (Wording){ label, topic, has, "", "", "" };
 }
 
-Wording answer_wording(const Samples *samples, const OverviewColumn *column, const GArray *group, bool follows_share)
+Wording answer_wording(const Samples *samples, const OverviewColumn *column, bool follows_share)
 {
     if (column->is_burden)
         return burden_wording(column);
     if (column->kind == OVERVIEW_METRIC)
-        return wording_of_metric(samples, column->metric, group);
+        return wording_of_metric(samples, column->metric);
 
-    Wording share = wording_of_share(samples, column->metric, group);
+    Wording share = wording_of_share(samples, column->metric);
     if (column->kind == OVERVIEW_SHARE)
         return share;
     if (column->level == OVERVIEW_HALF)
@@ -121,7 +113,7 @@ char *answer_subject_name(const Overview *overview, const OverviewColumn *column
     if (!strchr(column->metric, '[') && measure_is_built_in(column->metric))
         *name = g_ascii_toupper(*name);
 
-    bool is_of_stream = headline_is_of_failure(samples) && covers_whole_stream(column->metric);
+    bool is_of_stream = headline_has_window(samples) && covers_whole_stream(column->metric);
     return g_strconcat(name, is_of_stream ? " (all publications)" : "", NULL);
 }
 

@@ -32,7 +32,7 @@ static void add_plotted(const Samples *samples, GArray *found)
         if (!g_str_equal(*name, "delivery_ratio"))
             (void)look_up_stored(samples, *name, found);
         else if (!has_recovery)
-            (void)look_up_stored(samples, overview_delivery(samples), found);
+            (void)look_up_stored(samples, headline_metric(samples), found);
     }
 
     g_autofree char *argument = NULL;

@@ -17,7 +17,6 @@
 /* Conditions that qualify a cell or a row, in the order of their footnotes.  A set has the bit 1 << mark for each. */
 typedef enum {
     MARK_ABSENCE,
-    MARK_WHOLE_STREAM,
     MARK_DELIVERED_ONLY,
     MARK_PARTIAL,
     MARK_SOME_RUNS,
@@ -48,7 +47,6 @@ enum {
     MARKS_SOME_RUNS = 1U << MARK_SOME_RUNS | 1U << MARK_UNDEFINED_RUNS,
     MARKS_STARRED =
         MARKS_PARTIAL | MARKS_SOME_RUNS | 1U << MARK_UNTIL_RESTART | 1U << MARK_ABSENCE | 1U << MARK_PENDING_TIME,
-    MARKS_AFTER_NUMBER = MARKS_STARRED | 1U << MARK_WHOLE_STREAM,
     MARKS_LOWER_BOUND = 1U << MARK_CUT_OFF | 1U << MARK_UNENDED | 1U << MARK_GROWING | 1U << MARK_ROUNDS_LEFT |
                         1U << MARK_BACKLOG | 1U << MARK_QUEUEING,
 };

@@ -6,6 +6,7 @@
 
 #include "core/compare.h"
 #include "report/format/measure.h"
+#include "report/stored/headline.h"
 
 #define DEPARTED "missed_by_departure"
 #define WHOLE "delivery_ratio"
@@ -13,8 +14,8 @@
 static bool applies_to(const char *share)
 {
     g_autofree char *base = measure_base(share);
-    bool counts_departures = g_str_equal(base, WHOLE) || g_str_equal(base, "delivery_ratio_failure");
-    return counts_departures && measure_is_built_in(base) && measure_is_built_in(DEPARTED);
+    static const char *const ratios[] = { WHOLE, HEADLINE_SINCE, HEADLINE_OF_FAILURE, NULL };
+    return g_strv_contains(ratios, base) && measure_is_built_in(base) && measure_is_built_in(DEPARTED);
 }
 
 /* `other_misses` are those of the whole run.  If they are unknown, the ratio stays. */

@@ -9,6 +9,7 @@ typedef struct {
     bool holds;
     double low, high;           /* 95 % confidence interval if `observed` is a difference between variants; else NaN */
     double observed;            /* the first value that violates the expectation, else the first value; NaN: no data */
+    const char *metric;         /* of `observed`; see RowVerdict */
     double share;               /* for a limit on a percentile: the share in time (time_goal.h); else NaN */
     const char *variant;        /* variant with the value `observed`; NULL if the expectation matches no variant */
     const char *point;          /* sweep point with the value `observed`, as JSON; NULL if `variant` is NULL */
@@ -32,6 +33,7 @@ bool expectation_finds_row(const Expect *expect, const Plan *plan, const Samples
 /* The verdict in one row, with the mean, pooled ratio or difference that it is about. */
 typedef struct {
     RowId row;
+    const char *metric; /* of `observed`: that of the expectation, or expectation_from_failure() if that is lower */
     Estimate observed;
     bool holds;
     bool lacks_end; /* it fails whatever its value, because the period that it limits has not ended */
@@ -43,6 +45,10 @@ typedef struct {
 } RowVerdict;
 
 RowVerdict expectation_in_row(const Expect *expect, const Samples *samples, RowId row);
+
+/* A lower limit on delivery_ratio must also hold from each row's first failure on; otherwise a failure that comes late
+ * would meet any goal.  Returns that metric, which belongs to `samples`; NULL if there is none. */
+const char *expectation_from_failure(const Expect *expect, const Samples *samples);
 
 /* A goal on a metric that counts only some cases says little unless this share of the cases counts. */
 #define EXPECTATION_CASES 0.9
@@ -60,10 +66,6 @@ const char *expectation_share(const Expect *expect, const Plan *plan, const Samp
  * a value. */
 GPtrArray *expectation_notes(const Plan *plan, const Samples *samples, const GArray *verdicts);
 
-/* Returns the note that an expectation on delivery_ratio is not about the headline (report/stored/headline.h), or NULL.  Free
- * it. */
-char *expectation_stream_note(const Plan *plan, const Samples *samples);
-
 /* True if the goal is an upper limit on a maximum.  Then it judges the maximum of all runs. */
 bool expectation_limits_maximum(const Expect *expect);
 
@@ -74,6 +76,7 @@ char *expectation_unended_text(const Samples *samples, const Verdict *verdict);
 /* True if a value in this row is a lower bound, and the true one could miss the expectation. */
 bool expectation_rests_on_bound(const Expect *expect, const Samples *samples, guint variant, guint point);
 
+#define FROM_FAILURE "from the first failure on"
 #define ONLY_LOWER_BOUND "is only a lower bound, because the measurement ended first"
 
 /* True if the expectation judges the mean of a cost, which can differ from the pooled value in the tables. */

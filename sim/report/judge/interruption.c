@@ -98,20 +98,10 @@ char *interruption_undefined_text(const Samples *samples)
 
 /* ---- limits of lateness ---- */
 
-void interruption_explain(const Samples *samples, GPtrArray *footnotes)
+void interruption_explain(GPtrArray *footnotes)
 {
-    bool with_deadline = false;
-    bool without_deadline = false;
-    FOR_ROWS (row, samples) {
-        bool is_set = row_deadline(samples, row) != SIM_NEVER;
-        with_deadline |= is_set;
-        without_deadline |= !is_set;
-    }
-
     notices_add(footnotes, NOTICE_FOOTNOTE,
-                "The interruption is how much of the stream the average receiver misses or gets late: after %s%s%s.",
-                with_deadline ? "the deadline" : "", with_deadline && without_deadline ? ", or else after " : "",
-                without_deadline ? "about 4 times the mean latency before the failure" : "");
+                "The interruption is how much of the stream a receiver misses or gets late.");
     if (measure_is_built_in(INTERRUPTION_OPEN))
         return;
 

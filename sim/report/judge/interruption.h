@@ -8,7 +8,7 @@ char *interruption_growing_text(const Samples *samples);
 char *interruption_undefined_text(const Samples *samples);
 
 /* Appends the footnote that defines it, and one if a user's metric hides whether it is still growing. */
-void interruption_explain(const Samples *samples, GPtrArray *footnotes);
+void interruption_explain(GPtrArray *footnotes);
 
 /* Appends the footnote on a lenient limit, with the deadline that suits all rows. */
 void interruption_explain_limits(const Samples *samples, GPtrArray *footnotes);

@@ -46,9 +46,3 @@ bool setup_transports_differ(const Samples *samples, const GArray *rows);
 
 /* True if one of these says that a default or a shared key treats the variants differently. */
 bool setup_is_unfair(const Samples *samples);
-
-/* The title of the table on the publications sent during the failure.  The text is interned. */
-const char *failure_table_title(const Samples *samples);
-
-/* "from 10 s on" if that title says so, and otherwise "during the failure".  The text is never freed. */
-const char *failure_period_words(const Samples *samples);

@@ -621,31 +621,6 @@ GPtrArray *failures_of_variants(const Description *setup)
     return all;
 }
 
-/* With several periods of failure, says which publications the headline covers. */
-static void add_period_covered(Description *setup)
-{
-    Range count = RANGE_EMPTY, first = RANGE_EMPTY, last = RANGE_EMPTY;
-    bool periods_differ = false;
-    for (guint i = 0; i < setup->rows->len; i++) {
-        const RowId *row = description_row(setup, i);
-        const RowFacts *facts = row_facts(setup->samples, row->variant, row->point);
-        if (!(facts->due_during > 0))
-            continue;
-
-        periods_differ |= facts->periods_differ;
-        range_add(&count, facts->due_during / facts->recorded);
-        range_add(&first, facts->during.first);
-        range_add(&last, facts->during.last);
-    }
-    if (!periods_differ || !headline_is_of_failure(setup->samples))
-        return;
-
-    phrase_new_line(setup);
-    phrase_count(setup, "; the results during the failures cover ", count, "publication");
-    phrase_instant(setup, " from ", first);
-    phrase_instant(setup, " to ", last);
-}
-
 void setup_add_failures(Description *setup)
 {
     gsize start = setup->text->len;
@@ -659,5 +634,4 @@ void setup_add_failures(Description *setup)
     if (strchr(text, '\n') != strrchr(text, '\n'))
         phrase_new_line(setup);
     add_source_risk(setup);
-    add_period_covered(setup);
 }

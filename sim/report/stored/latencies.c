@@ -14,8 +14,10 @@
 /* Returns a percentile whose cases the ratio counts; NULL if there is none. */
 static const char *percentile_of(const char *ratio)
 {
-    if (g_str_equal(ratio, HEADLINE_OF_FAILURE))
+    if (g_str_equal(ratio, HEADLINE_SINCE))
         return HEADLINE_LATENCY;
+    if (g_str_equal(ratio, HEADLINE_OF_FAILURE))
+        return HEADLINE_FAILURE_LATENCY;
     if (g_str_equal(ratio, WORK_COMPLETED))
         return "completion_p50_ms";
     return g_str_equal(ratio, "delivery_ratio") ? "latency_p50_ms" : NULL;

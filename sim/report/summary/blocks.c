@@ -6,6 +6,7 @@
 #include "report/format/layout.h"
 #include "report/stored/account.h"
 #include "report/stored/headline.h"
+#include "report/stored/final_losses.h"
 #include "report/stored/plugins.h"
 #include "report/stored/settings.h"
 #include "report/summary/goals.h"
@@ -54,6 +55,8 @@ static void add_headings(Table *table, const SummaryColumn *column)
         metric_text(measure_find(column->metric ? column->metric : ""), METRIC_HISTOGRAM) ? "value" : "mean";
     if (column->group)
         table_column(table, 'r', column->group, column->heading);
+    else if (column->metric && is_interruption(column->metric) && !column->has_intervals)
+        table_add_column(table, (TableColumn){ .align = 'r', .hyphen = sizeof "inter" - 1 }, column->heading);
     else
         table_column(table, column->is_text ? 'l' : 'r', column->heading, column->has_intervals ? value : "");
 
@@ -195,7 +198,7 @@ Document *summary_document(const Summary *summary, const GArray *verdicts, const
     if (!samples->metrics->len)
         return document;
 
-    summary_add_tables(document, summary, summary->tables->len > 1);
+    summary_add_tables(document, summary, summary->tables->len > 1 || headline_has_window(samples));
     traffic_add_to_document(document, samples);
     goals_add_sentence(document, samples, verdicts, true);
     add_next_commands(document, samples, directory, files);

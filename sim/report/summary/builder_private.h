@@ -50,16 +50,3 @@ void multicast_add_tables(TableBuilder *builder);
 
 /* Call it after all other tables.  Adds nothing if the scenario has an `answer`. */
 void plotted_add_table(TableBuilder *builder);
-
-/* ---- failure_columns.c; `legend` gets the footnotes that explain the columns ---- */
-
-/* Adds the ratios before, during and after the failure, and at the end. */
-void failure_add_phases(TableBuilder *builder, GPtrArray *legend);
-
-/* Adds the overall ratio, that before the failure, and that after it or else at the end. */
-void failure_add_other_phases(TableBuilder *builder, GPtrArray *legend);
-
-void failure_add_interruption(TableBuilder *builder, GPtrArray *legend);
-
-/* Appends a footnote if some rows of the table on the failure have none. */
-void failure_table_explain(const Samples *samples, GPtrArray *legend);

@@ -20,7 +20,9 @@ static const char *unit_leader(const Samples *samples, const char *metric)
     static const char *const latencies[] = { "latency_p50_ms", "latency_p99_ms", "latency_max_ms", NULL };
     g_autofree char *base = measure_base(metric);
     if (g_strv_contains(latencies, base) && headline_has(samples, "latency_p99_ms"))
-        return g_str_equal(headline_latency(samples), "latency_max_ms") ? "latency_max_ms" : "latency_p99_ms";
+        return "latency_p99_ms";
+    if (g_str_equal(base, HEADLINE_LATENCY) && headline_has(samples, HEADLINE_LATENCY))
+        return HEADLINE_LATENCY;
     return g_str_equal(metric, "first_delivery_max_ms") ? "first_delivery_mean_ms" : metric;
 }
 
@@ -115,5 +117,5 @@ CellText cell_text(const Samples *samples, guint variant, guint point, const cha
     if (cell.marks & 1U << MARK_NO_VALUE)
         return value_missing(cell_why_empty(samples, variant, point, metric));
 
-    return value_cell(&cell.estimate, scale, summary_symbols(cell.marks & MARKS_AFTER_NUMBER));
+    return value_cell(&cell.estimate, scale, summary_symbols(cell.marks & MARKS_STARRED));
 }

@@ -48,10 +48,8 @@ InTimeUse differences_need_in_time(const Samples *samples, const ComparedQuantit
 char *differences_in_time_heading(const InTime *in_time)
 {
     const char *scope = "";
-    if (g_str_equal(in_time->ratio, HEADLINE_OF_FAILURE))
-        scope = " during the failure";
-    else if (headline_fails_in_mid_stream(in_time->samples))
-        scope = ", all publications";
+    if (g_str_equal(in_time->ratio, HEADLINE_SINCE))
+        scope = ", from the first failure on";
     return g_strdup_printf("Deliveries that arrive in time%s (%%)", scope);
 }
 

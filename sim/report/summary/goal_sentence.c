@@ -53,13 +53,13 @@ char *goal_value_text(const Expect *expect, double value, guint marks, Scale sca
     bool agrees = expectation_holds(expect, value_as_printed(value, scale)) == expectation_holds(expect, value);
     if (agrees && marks & MARKS_LOWER_BOUND) {
         g_auto(CellText) bound = value_cell(&(Estimate){ .value = value, .cut = true }, scale, "");
-        return g_strconcat(bound.value, summary_symbols(marks & MARKS_AFTER_NUMBER), NULL);
+        return g_strconcat(bound.value, summary_symbols(marks & MARKS_STARRED), NULL);
     }
 
     g_autofree char *number =
         agrees ? value_text(value, scale) : goal_digits(expectation_rounded(expect, value, MORE_DIGITS), scale);
-    return g_strconcat(summary_symbols(marks & ~(guint)MARKS_AFTER_NUMBER), number,
-                       summary_symbols(marks & MARKS_AFTER_NUMBER), NULL);
+    return g_strconcat(summary_symbols(marks & ~(guint)MARKS_STARRED), number, summary_symbols(marks & MARKS_STARRED),
+                       NULL);
 }
 
 /* The metric that gives the share of the cases, or else the metric itself. */
@@ -92,9 +92,11 @@ static const char *difference_to_tables(const Samples *samples, const Expect *go
 {
     if (expectation_has_mean_cost(goal, samples))
         return " (mean of the runs)";
+    if (expectation_from_failure(goal, samples))
+        return " (overall and " FROM_FAILURE ")";
 
     g_autofree char *cases = measure_base(cases_of(goal->metric));
-    return g_str_equal(cases, "delivery_ratio") && headline_is_of_failure(samples) ? " (all publications)" : "";
+    return g_str_equal(cases, "delivery_ratio") && headline_has_window(samples) ? " (all publications)" : "";
 }
 
 /* Such as "at least 99 %". */
@@ -201,7 +203,7 @@ static char *value_at(const Sentence *sentence, const Stretch *stretch, guint go
         return goal_share_text(expect, verdict.judged.value);
 
     double value = verdict.observed.value;
-    guint marks = cell_beside_goal(sentence->samples, row.variant, row.point, expect->metric).marks;
+    guint marks = cell_beside_goal(sentence->samples, row.variant, row.point, verdict.metric).marks;
     g_autofree char *number = goal_value_text(expect, value, marks, sentence->scales[goal]);
     return isnan(value) ? g_steal_pointer(&number) : value_with_unit(number, sentence->scales[goal]);
 }

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "core/metric_text.h"
+#include "report/judge/interruption.h"
 #include "report/stored/headline.h"
 #include "report/stored/settings.h"
 #include "report/summary/builder_private.h"
@@ -23,7 +24,7 @@ static void lead_with_answers(TableBuilder *builder)
     builder_end(&answers);
 }
 
-/* ---- the leading tables ---- */
+/* ---- the leading table ---- */
 
 static void add_headline(TableBuilder *builder)
 {
@@ -33,15 +34,34 @@ static void add_headline(TableBuilder *builder)
     SummaryColumn *counts = column_of_run_counts(builder->summary, metric);
     if (counts)
         g_ptr_array_add(builder->columns, counts);
+    if (headline_needs_during(builder->samples))
+        builder_add_named(builder, HEADLINE_DURING, NULL, "during the failure (%)");
 }
 
 static void add_latencies(TableBuilder *builder)
 {
+    if (headline_has_window(builder->samples)) {
+        const char *heading = column_group(builder->summary, "latency p99", HEADLINE_LATENCY);
+        builder_add_named(builder, HEADLINE_LATENCY, NULL, heading);
+        return;
+    }
+
     const char *group = column_group(builder->summary, "latency", "latency_p99_ms");
     builder_add_named(builder, "latency_p50_ms", group, "median");
     builder_add_named(builder, "latency_p99_ms", group, "99th percentile");
-    if (headline_compares_periods(builder->samples))
-        builder_add_named(builder, "latency_max_ms", group, "maximum in a run");
+}
+
+static void add_interruption(TableBuilder *builder)
+{
+    bool applies = samples_has_value(builder->samples, HEADLINE_INTERRUPTION);
+    for (guint i = 0; !applies && i < builder->summary->rows->len; i++) {
+        const SummaryRow *row = summary_row(builder->summary, i);
+        const char *reason = cell_why_empty(builder->samples, row->variant, row->point, HEADLINE_INTERRUPTION);
+        applies = g_str_equal(reason, CELL_UNDEFINED);
+    }
+
+    if (applies && measure_is_built_in(HEADLINE_INTERRUPTION))
+        builder_add(builder, HEADLINE_INTERRUPTION, 0);
 }
 
 static bool print_the_same(const SummaryColumn *one, const SummaryColumn *other)
@@ -60,65 +80,32 @@ static void add_costs(TableBuilder *builder)
         g_ptr_array_remove_index(builder->columns, builder->columns->len - 1);
 }
 
+/* The text is interned. */
+static const char *main_caption(const Samples *samples)
+{
+    if (!headline_has_window(samples))
+        return "Delivery ratio, latency and cost";
+
+    g_autofree char *caption = g_strdup_printf("Publications sent %s (first failure); costs of the whole stream",
+                                               headline_window_words(samples));
+    return g_intern_string(caption);
+}
+
 static void add_main_table(TableBuilder *builder)
 {
     add_headline(builder);
     add_latencies(builder);
+    add_interruption(builder);
     add_costs(builder);
 
     lead_with_answers(builder);
-    SummaryTable *table = builder_end_table(builder, "results", "Delivery ratio, latency and cost");
+    SummaryTable *table = builder_end_table(builder, "results", main_caption(builder->samples));
     table->is_headline = true;
+    if (headline_has(builder->samples, HEADLINE_INTERRUPTION))
+        interruption_explain(table->footnotes);
     notes_on_intervals(builder->summary, table->footnotes);
     notes_on_deliveries(builder->samples, table->footnotes);
     notes_on_costs(builder->samples, table->footnotes);
-}
-
-static void add_failure_table(TableBuilder *builder)
-{
-    g_autoptr(GPtrArray) legend = notices_new();
-    add_headline(builder);
-    if (g_str_equal(headline_latency(builder->samples), HEADLINE_LATENCY)) {
-        const char *heading = column_group(builder->summary, "latency, 99th percentile", HEADLINE_LATENCY);
-        builder_add_named(builder, HEADLINE_LATENCY, NULL, heading);
-    }
-    failure_add_interruption(builder, legend);
-    failure_table_explain(builder->samples, legend);
-
-    lead_with_answers(builder);
-    SummaryTable *table = builder_end_table(builder, "results", failure_table_title(builder->samples));
-    table->is_headline = true;
-    notices_merge(table->footnotes, legend);
-    notes_on_intervals(builder->summary, table->footnotes);
-    notes_on_deliveries(builder->samples, table->footnotes);
-}
-
-static void add_stream_table(TableBuilder *builder)
-{
-    g_autoptr(GPtrArray) legend = notices_new();
-    failure_add_other_phases(builder, legend);
-    if (g_hash_table_contains(builder->shown, HEADLINE_LATENCY))
-        builder_add(builder, "latency_p50_ms", 0);
-    else
-        add_latencies(builder);
-    add_costs(builder);
-
-    SummaryTable *table = builder_end_table(builder, "all-publications", "Results for all publications");
-    notices_merge(table->footnotes, legend);
-    notes_on_costs(builder->samples, table->footnotes);
-}
-
-/* The maximum latency shows how late a protocol delivers to keep its ratios high. */
-static void add_phase_table(TableBuilder *builder)
-{
-    g_autoptr(GPtrArray) legend = notices_new();
-    failure_add_phases(builder, legend);
-    failure_add_interruption(builder, legend);
-    if (headline_has(builder->samples, "latency_max_ms"))
-        builder_add(builder, "latency_max_ms", 0);
-
-    SummaryTable *table = builder_end_table(builder, "phases", "Results by the time at which a publication was sent");
-    notices_merge(table->footnotes, legend);
 }
 
 /* ---- further tables ---- */
@@ -162,13 +149,13 @@ static void add_members_table(TableBuilder *builder)
             g_strdup("Where no member has stayed, set a deadline in [scenario] that is shorter than the sessions.");
 }
 
-static void add_further_table(TableBuilder *builder, bool has_failure_table)
+static void add_further_table(TableBuilder *builder)
 {
     builder_add_answers(builder);
     bool had_answers = builder->columns->len > 0;
     g_ptr_array_set_size(builder->columns, 0); /* the first table has them */
 
-    bool has_stayed = !has_failure_table && notes_need_stayed(builder->samples);
+    bool has_stayed = !headline_fails_in_mid_stream(builder->samples) && notes_need_stayed(builder->samples);
     if (has_stayed)
         builder_add(builder, "delivery_ratio_stayed", 0);
     builder_add_group(builder, SUMMARY_IF_MEASURED);
@@ -205,33 +192,24 @@ static void add_part_table(TableBuilder *builder, const char *kind, guint minimu
     if (declared->len < minimum)
         return;
 
-    guint parts = add_part_columns(builder, "delivery_ratio", kind, "delivery ratio (%)");
-    add_part_columns(builder, "latency_p99_ms", kind,
-                     column_group(builder->summary, "latency, 99th percentile", "latency_p99_ms"));
-    SummaryTable *table = builder_end_table(builder, kind, caption);
-    if (table && headline_is_of_failure(builder->samples))
-        notices_add(table->footnotes, NOTICE_FOOTNOTE, "This table covers all publications.");
+    const Samples *samples = builder->samples;
+    const char *latency = headline_latency(samples);
+    guint parts = add_part_columns(builder, headline_metric(samples), kind, "delivery ratio (%)");
+    add_part_columns(builder, latency, kind, column_group(builder->summary, "latency, 99th percentile", latency));
+
+    g_autofree char *title = headline_has_window(samples)
+                                 ? g_strdup_printf("%s, publications sent %s", caption, headline_window_words(samples))
+                                 : g_strdup(caption);
+    SummaryTable *table = builder_end_table(builder, kind, g_intern_string(title));
     if (table && parts > MAX_PARTS)
         notes_on_omission(table->footnotes, "Only %d of %u are shown.", MAX_PARTS, parts);
 }
 
 void multicast_add_tables(TableBuilder *builder)
 {
-    const Samples *samples = builder->samples;
-    bool is_split = headline_is_of_failure(samples);
-    bool has_phases = headline_has(samples, HEADLINE_DURING) || headline_has(samples, HEADLINE_AFTER) ||
-                      headline_compares_periods(samples);
-    if (is_split) {
-        add_failure_table(builder);
-        add_stream_table(builder);
-    } else {
-        add_main_table(builder);
-        if (has_phases)
-            add_phase_table(builder);
-    }
-
+    add_main_table(builder);
     add_members_table(builder);
-    add_further_table(builder, is_split || has_phases);
+    add_further_table(builder);
     add_part_table(builder, "nodes", 1, "Node sets");
     add_part_table(builder, "workload", 2, "Workloads");
 }

@@ -55,12 +55,6 @@ typedef struct {
     Pairing *pairings;
 } Overview;
 
-/* The delivery ratio that the overview shows. */
-const char *overview_delivery(const Samples *samples);
-
-/* If that ratio is of a failure: when its publications were sent, such as "during the failure". */
-const char *overview_period(const Samples *samples);
-
 /* The delivered or completed share of all senders together; NULL if the study has none. */
 const char *overview_share(const Samples *samples);
 

@@ -31,7 +31,7 @@ static void add_tables(const Page *page)
     if (further->len) {
         listing_add_means(page->document, page->samples, further, "Other metrics");
         document_table_label(page->document, "other-metrics");
-        if (headline_is_of_failure(page->samples))
+        if (headline_has_window(page->samples))
             document_table_caption(page->document, "They cover the whole stream, unless a heading names a period.");
     }
     traffic_add_to_document(page->document, page->samples);

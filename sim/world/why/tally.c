@@ -2,7 +2,7 @@
 /* Counts the misses of a run by cause, by disturbance, and by node or link. */
 #include <string.h>
 
-#include "world/observe/measure/phases.h"
+#include "world/observe/measure/window.h"
 #include "world/why/ablation.h"
 #include "world/why/blame.h"
 
@@ -163,18 +163,17 @@ static void count_one(Attribution *attribution, Why *why, Tally *tally, uint32_t
     }
 }
 
-/* Marks the publications during a failure.  Returns NULL if these have no miss. */
-static bool *publications_during_failure(const Ablation *ablation)
+/* Marks the publications from the first failure on.  Returns NULL if these have no miss. */
+static bool *publications_in_window(const Ablation *ablation)
 {
-    if (!mechanisms_miss_during_failure(&ablation->mechanisms))
+    if (!mechanisms_miss_in_window(&ablation->mechanisms))
         return NULL;
 
     const World *world = &ablation->real->world;
-    g_autofree PublishedWhen *phases = phases_of(world);
-    bool *during = g_new0(bool, world->publication_count);
+    bool *inside = g_new0(bool, world->publication_count);
     for (guint i = 0; i < world->publishing->due->len; i++)
-        during[g_array_index(world->publishing->due, uint32_t, i)] = phases[i] == PUBLISHED_DURING;
-    return during;
+        inside[g_array_index(world->publishing->due, uint32_t, i)] = window_contains(world, publication_due(world, i));
+    return inside;
 }
 
 /* Returns the largest culprit that illustrates the main mechanism, or else the largest. */
@@ -196,7 +195,7 @@ void attribution_count(Attribution *attribution, Why *why, uint32_t *publication
     g_autoptr(GHashTable) pairs = g_hash_table_new_full(pair_hash, pair_equal, g_free, NULL);
     g_autofree const CulpritEntry **last = g_new0(const CulpritEntry *, world->nodes);
     bool is_example = attribution->ablation->question->scope == WHY_EXAMPLE;
-    g_autofree bool *eligible = is_example ? publications_during_failure(attribution->ablation) : NULL;
+    g_autofree bool *eligible = is_example ? publications_in_window(attribution->ablation) : NULL;
     Tally tally = { charged, pairs, last, eligible };
 
     attribution_find_own(attribution);

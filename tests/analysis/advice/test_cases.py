@@ -86,13 +86,13 @@ def marks():
 
     s["failure outage"] = {"kind": "crash", "fraction": "30 %", "at": "1.5 s"}
     (_, rows), = remedy_tables(screen_of("why", save(s), "--workload", "news"))
-    check(shows(rows[0][1][0], 100 - 100 * run(s).mean("delivery_ratio_failure")),
-          "the only workload has the misses during the failure", rows)
+    check(shows(rows[0][1][0], 100 - 100 * run(s).mean("delivery_ratio_since")),
+          "the only workload has the misses from the failure on", rows)
 
     s["workload more"] = {"kind": "publish", "publications": 4}
     (_, rows), = remedy_tables(screen_of("why", save(s), "--workload", "more"))
-    check(shows(rows[0][1][0], 100 - 100 * run(s).mean("delivery_ratio[workload.more]")) and
-          shows(rows[0][1][1], run(s).mean("latency_p99_ms")), "misses and latency cover the same time", rows)
+    check(shows(rows[0][1][0], 100 - 100 * run(s).mean("delivery_ratio_since[workload.more]")) and
+          shows(rows[0][1][1], run(s).mean("latency_since_p99_ms")), "misses and latency cover the same time", rows)
 
 
 def marks_of_choose():
@@ -123,18 +123,17 @@ def causes():
 
 
 def words():
-    says(0, "(2 s to 8 s)", "a failure without an effect does not give the period", "why", save(case("idle-cut")))
+    says(0, "from 2 s on", "the title has the time of the first failure", "why", save(case("idle-cut")))
     s = changed(case("random-mesh"), {"scenario.replications": 1, "protocol.kind": "tree",
                                       "workload.news.publications": 14})
     s["failure outage"] = {"kind": "crash", "fraction": "30 %", "at": "10.25 s"}
     screen = screen_of("why", save(s))
     equal(screen.count("10.25 s"), 3, "set-up, title and example have the written time")
-    check("(which began at 10.25 s)" in screen, "the title says that it is the time of the failure", screen)
+    check("from 10.25 s on" in screen, "the title says from when it counts", screen)
     screen_of("why", save(s), "--publication", 12, "-o", "one")
     check("publication 12" in Path("one/why.svg").read_text(encoding="utf-8"), "the figure names its selection")
-    for at in "10.25 s", "5 s":
-        screen = screen_of("why", save({**s, "variant a": {}, "variant b": {"failure.outage.at": at}}))
-        equal("times of the failure" in screen, at == "5 s", "columns with different periods have a note")
+    screen = screen_of("why", save({**s, "variant a": {}, "variant b": {"failure.outage.at": "5 s"}}))
+    check("from 5 s on" in screen, "all columns begin with the earliest failure", screen)
 
     screen = screen_of("why", save(case("labels")))
     check('"Slow server"' in screen and not re.search('"[ab]"', screen), "variants have their labels", screen)

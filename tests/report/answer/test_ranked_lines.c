@@ -201,16 +201,10 @@ static void only_different_designs_are_unequal(void)
 
 static void the_period_of_a_failure_is_named(void)
 {
-#define CALM MEAN(10) "delivery_ratio: 1*5; delivery_ratio_failure: 1*5; hops_max: 1*5;"
-#define HIT CALM "run_facts(publications_due_during) VALUES (5);"
+#define CALM MEAN(10) "delivery_ratio: 1*5; delivery_ratio_since: 1*5; hops_max: 1*5;"
+#define HIT CALM "window_start_s: 0*5; run_facts(publications_due_during) VALUES (5);"
     static const Described rows[] = {
-        { HIT "row b" CALM, "* Period for b, all publications count; *" },
-        { HIT "row b" HIT, "!*Period*" },
-        { AT(a, 4) CALM AT(a, 5) HIT AT(b, 4) CALM AT(b, 5) HIT, "* Period for the rows at nodes = 4, *" },
-        { AT(a, 4) CALM AT(a, 5) CALM, "!*Period*" },
-        { "row a {\"overlay.kind\": \"ring\"}" CALM "row b {\"overlay.kind\": \"ring\"}" CALM
-          "row a {\"overlay.kind\": \"star\"}" HIT "row b {\"overlay.kind\": \"star\"}" HIT,
-          "!*Period*" },
+        { HIT "row b" HIT, "* of publications sent from 0 s on*" },
         { LATENCY HIT "row b" HIT, "* mean latency (all publications): both *" },
         { LATENCY CALM "row b" CALM, "!*all publications*" },
         { ASK("messages") HIT "messages: 1; row b" HIT "messages: 1", "!*all publications*" },

@@ -88,7 +88,7 @@ def calls():
 def without_histogram():
     run(scenario(FAMILIES + FAILURES["a crash in mid-stream"][0]), "-j", 1)
     with contextlib.closing(sqlite3.connect("out/results.db")) as db, db:
-        db.execute("DELETE FROM histogram WHERE name = 'latency_during'")
+        db.execute("DELETE FROM histogram WHERE name = 'latency_since'")
 
     table = read(text("compare", "out", "--format", "md")).table
     check("99th percentile" in table.headings[3] and table.rows[0][3].endswith("*"),

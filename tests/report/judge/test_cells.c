@@ -59,7 +59,7 @@ static void a_cell_has_its_marks(void)
         { PART(3, 3) "; [nodes x]", 0 },
         { "delivery_ratio_all: 1/2" NO_RECEIVER(1), 0 },
         { "delivery_ratio_failure: 1/1" DURING(5, 0, 0) SOME_LACK_RECEIVERS, 0 },
-        { "delivery_ratio_failure: 1/1" DURING(0, 0, 0) SOME_LACK_RECEIVERS, MARK(ABSENCE) | MARK(WHOLE_STREAM) },
+        { "delivery_ratio_failure: 1/1" DURING(0, 0, 0) SOME_LACK_RECEIVERS, MARK(ABSENCE) },
         { "delivery_ratio: 1/1" DURING(0, 0, 0), 0 },
 
         { "delivery_ratio: 1/2", 0 },
@@ -250,7 +250,7 @@ static void the_failure_leads_if_its_times_are_equal(void)
     };
     EACH_ROW (row, rows) {
         g_autoptr(Samples) samples = invent(row->results);
-        g_assert_cmpint(headline_is_of_failure(samples), ==, row->is_of_failure);
+        g_assert_cmpint(headline_has_window(samples), ==, row->is_of_failure);
         g_assert_cmpstr(headline_latency(samples), ==, row->latency);
     }
 }

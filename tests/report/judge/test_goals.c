@@ -22,7 +22,7 @@
 #define COVERS(share) "latency_mean_ms: 5; delivery_ratio: " #share ";"
 #define NO_MISS(runs) \
     "row b; delivery_ratio: 100/100*" #runs "; publications: 10*" #runs "; [failure f]; kind = crash; count = 1"
-#define MID_STREAM "row b; delivery_ratio: 3/4; delivery_ratio_during: 1/2; delivery_ratio_failure: "
+#define MID_STREAM "row b; delivery_ratio: 3/4; delivery_ratio_during: 1/2; delivery_ratio_since_own: "
 
 /* The goal is about variant b. */
 static const struct {
@@ -102,13 +102,10 @@ static const struct {
     { GOAL(bytes_per_byte, ge, 1) AGAINST, "bytes_per_byte: 1/1*2" ROUNDS_LEFT "; row b; bytes_per_byte: 3/1*2", true,
       "lower bound" },
 
-    /* A note says if the table shows another ratio. */
-    { GOAL(delivery_ratio, ge, 0.5), MID_STREAM "1/2", true, "whole stream" },
-    { GOAL(delivery_ratio, ge, 0.5), MID_STREAM "3/4" EXACT, true, NULL },
-    { GOAL(delivery_ratio, ge, 0.5) ";[expect f];of = b;" GOAL(delivery_ratio_failure, ge, 0.5), MID_STREAM "1/2" EXACT,
-      true, NULL },
-    { GOAL(delivery_ratio, ge, 0.5), "delivery_ratio: 3/4; delivery_ratio_failure: 1/2;" MID_STREAM "3/4" EXACT, true,
-      NULL },
+    /* A lower limit must also hold from the first failure on. */
+    { GOAL(delivery_ratio, ge, 0.5), MID_STREAM "1/2" EXACT, true, NULL },
+    { GOAL(delivery_ratio, ge, 0.6), MID_STREAM "1/2" EXACT, false, "from the first failure on is 0.5" },
+    { GOAL(delivery_ratio, ge, 0.8), MID_STREAM "1/1" EXACT, false, "delivery_ratio is 0.75" },
     { GOAL(delivery_ratio_during, ge, 0.5), MID_STREAM "1/2" EXACT, true, NULL },
 
     /* A latency says little if it covers few deliveries. */

@@ -62,9 +62,9 @@ class Multicast:
 
     def judge(self, run):
         results = run()
-        headline = [metric for metric in results.draw() if metric != "delivery_ratio_after"]
+        headline = [metric for metric in results.draw() if metric != "delivery_ratio_during"]
         has_ratio = "ratio" in headline[0]  # the figure lacks it if no receiver is up
-        ratio, time = headline[:2] if has_ratio else ("delivery_ratio_failure", headline[0])
+        ratio, time = headline[:2] if has_ratio else ("delivery_ratio_since", headline[0])
         points = sorted({point for _, point in results.runs}, key=swept_value)
 
         found = {

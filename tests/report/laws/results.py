@@ -135,7 +135,7 @@ def agree(results):
     """Returns the faults of the law `agree`.  Call Results.draw() first."""
     faults = [*tables_agree(results), *differences_agree(results)]
 
-    base = next(row for row in results.figure if row["metric"] != "delivery_ratio_after")
+    base = next(row for row in results.figure if row["metric"] != "delivery_ratio_during")
     value = drawn_value(base)
     cells = leading_cells(results, base["variant"])
     if not math.isnan(value) and not shows("  ".join([base["variant"], *cells]), base["variant"], value):

@@ -17,7 +17,7 @@ from lab import SLOW, banyan, check, end, query, text, write
 from stored_numbers import check_screen, screen_tables
 
 COST, INTERRUPTION = "bytes_per_byte", "interruption_ms"
-LATENCY_OF = {"delivery_ratio": "latency_p99_ms", "delivery_ratio_failure": "latency_failure_p99_ms"}
+LATENCY_OF = {"delivery_ratio": "latency_p99_ms", "delivery_ratio_since": "latency_since_p99_ms"}
 TREE, MESH = "overlay.kind = kary-tree;overlay.arity = 3", "overlay.kind = random-regular;overlay.degree = 4"
 VARIANTS = {"tree": f"{TREE};protocol.kind = tree", "heals": f"{TREE};protocol.kind = tree;protocol.repair = root",
             "flood": f"{MESH};protocol.kind = flood", "plum": f"{MESH};protocol.kind = plumtree",
@@ -89,7 +89,7 @@ def check_figure(row, metrics):
     with open("out/plots/data/summary.tsv", newline="") as file:
         marks = [mark for mark in csv.DictReader(file, delimiter="\t")
                  if mark["variant"] == row.variant and row.upload.split()[0] in mark["sweep point"]]
-    assert [mark["metric"] for mark in marks if mark["metric"] != "delivery_ratio_after"] == leading(row), marks
+    assert [mark["metric"] for mark in marks if mark["metric"] != "delivery_ratio_during"] == leading(row), marks
 
     cells = row.cells
     for mark in marks:

@@ -48,9 +48,8 @@ def report() -> str:
 
 def headline() -> None:
     shown = case("crash-sweep", *SMALL, "--set", "record.deliveries=yes")
-    during, whole = percent_since(10, "tree", "%0.5%"), percent_since(0, "tree", "%0.5%")
-    has(shown, rf"50 % tree {during:.1f} [^%]* >[\d.]+ .* 50 % tree {whole:.1f} ",
-        "the main table has the ratio during the failure, and the last that of the whole stream")
+    during = percent_since(10, "tree", "%0.5%")
+    has(shown, rf"50 % tree {during:.1f} ", "the main table has the ratio from the failure on")
 
     text("plot", "out")
     for figure in "summary", "nodes-reached":
@@ -96,10 +95,6 @@ def expectations() -> None:
     check(done.returncode == 3 and 0 < inner < 12 and f"{inner} of 12 runs never recover" in done.stderr,
           "one interruption without an end fails an expectation", done)
 
-    done = banyan("run", write("s.ini", base + "metric = delivery_ratio\nop = ge\nvalue = 50 %\n"), "-o", "whole")
-    check(done.returncode == 0 and re.search("note: .*whole stream.*delivery_ratio_failure", done.stderr),
-          "an expectation on delivery_ratio says what it covers", done.stderr)
-
 
 def comparison() -> None:
     case("many-rows", "--set", "overlay.nodes=30", "--replications", 4)
@@ -127,11 +122,10 @@ def marks() -> None:
              "nodes = 10\nat = 4.5 s\n[variant leaf]\noverlay.kind = chain\n"
              "[variant relay]\noverlay.kind = chain\nfailure.f.nodes = 4\n")
     shown = text("run", write("s.ini", chain), "-o", "out", "--fresh", "-j", 1)
-    has(shown, r" leaf 100\.0 exact 9\.00 undefined relay 33\.3 exact 3\.00\* .* "
-               r"leaf 97\.3 90\.0 100\.0 [\d.]+ [\d.]+ relay( [\d.]+){4}\* ",
-        "the whole stream has only 180 of 185 deliveries, but the misses of the crashed node itself earn no mark")
+    has(shown, r" leaf 100\.0 exact 9\.00 undefined .* relay 33\.3 exact 3\.00\* ",
+        "the misses of the crashed node itself earn no mark")
 
-    has(text("compare", "out", "--against", "relay", "--metric", "delivery_ratio_failure,latency_failure_p99_ms"),
+    has(text("compare", "out", "--against", "relay", "--metric", "delivery_ratio_since,latency_since_p99_ms"),
         r" 33\.3 100\.0 \+66\.7 .* 3\.00\* 9\.00 [^+]",
         "compare begins with the means of the baseline, and does not subtract a marked one")
     text("plot", "out")
@@ -147,14 +141,13 @@ def catch_up() -> None:
 
 
 def earlier_results() -> None:
-    """The runs of an earlier release lack the metrics, also if later runs have been added."""
+    """The runs of an earlier release lack the metrics."""
     case("repair-time", *SMALL, "--replications", 2)
-    whole = 100 * means("delivery_ratio")[0]
-    for runs in 1, 4:
-        with closing(sqlite3.connect("out/results.db")) as db, db:
-            db.execute("DELETE FROM metric WHERE run <= ? AND name = 'delivery_ratio_failure'", (runs,))
-        has(figures(text("merge", "out", "-o", f"merged-{runs}")), rf"^repaired-tree {whole:.1f} .* repaired-tree ",
-            f"if {runs} of 4 runs lack them, the headline covers the whole stream")
+    whole, during = (100 * means(metric)[0] for metric in ("delivery_ratio", "delivery_ratio_during"))
+    with closing(sqlite3.connect("out/results.db")) as db, db:
+        db.execute("DELETE FROM metric WHERE name LIKE '%since%' OR name = 'window_start_s'")
+    has(figures(text("merge", "out", "-o", "merged")), rf"^repaired-tree {whole:.1f} [^|]* {during:.1f} ",
+        "the headline then covers the whole stream, beside the ratio during the failure")
 
 
 if not shutil.which("gnuplot"):

@@ -44,14 +44,14 @@ def constant_latencies() -> None:
 
     combined, last = tables()
     check(not any("latency" in row[0] for row in combined.rows), "the combined table loses the latency", combined)
-    equal(lines("--all") + lines("--metric", "latency_failure_p99_ms"), [], "a named percentile stays")
+    equal(lines("--all") + lines("--metric", "latency_since_p99_ms"), [], "a named percentile stays")
 
     latex = text("compare", "out", "--format", "latex")
     equal(latex_rows(latex)[-4:-2], last.rows, "LaTeX has the same cells")
     check("compare-latency-failure-p99-ms}" in latex and "compare-2}" in latex, "and the labels of the latency", latex)
 
     found = exported()
-    equal((found["metric"], found["limits_ms"]), ("delivery_ratio_failure", [10, 12, 15, 20, 25]), "the limits in JSON")
+    equal((found["metric"], found["limits_ms"]), ("delivery_ratio_since", [10, 12, 15, 20, 25]), "the limits in JSON")
     wanted = {"variant": "star", "against": "chain", "point": {}, "point_against": {}, "shares": [0, 0, 0, 0, 1],
               "verdict": "worse_then_better", "up_to_ms": 20}
     equal(found["rows"][1], wanted, "a row in JSON")
@@ -65,7 +65,7 @@ def earlier_release() -> None:
     """Five publications have four receivers, and five have three.  So 35 deliveries are expected."""
     study(CRASH + CHAIN_AND_STAR)
     with contextlib.closing(sqlite3.connect("out/results.db")) as db, db:
-        db.execute("DELETE FROM histogram WHERE name = 'latency_during' AND run = 2")
+        db.execute("DELETE FROM histogram WHERE name = 'latency_since' AND run = 2")
 
     found = exported()
     equal((found["metric"], found["limits_ms"], found["rows"][0]["shares"]),
@@ -81,7 +81,7 @@ def earlier_release() -> None:
 def spared_rows() -> None:
     study("[overlay] kind = star; [failure f] kind = crash; at = 4.5 s; [sweep] failure.f.count = 0, 1")
     found = exported()
-    equal((found["metric"], found["rows"][0]["shares"]), ("delivery_ratio_failure", [1]),
+    equal((found["metric"], found["rows"][0]["shares"]), ("delivery_ratio_since", [1]),
           "a row without a failure needs no histogram of the failure")
 
 

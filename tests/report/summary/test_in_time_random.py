@@ -60,7 +60,7 @@ def single_deliveries(what: str, failure: str, until: float) -> None:
 
 def outputs(*options: object) -> tuple:
     rows = run(scenario(MESH + FAMILIES + FAILURES["churn"][0] + "; [record] deliveries = no"), "-j", 1, *options)
-    histograms = rows("SELECT * FROM histogram WHERE name = 'latency_during' ORDER BY run, low")
+    histograms = rows("SELECT * FROM histogram WHERE name = 'latency_since' ORDER BY run, low")
     return histograms, text("compare", "out", "--details")
 
 
