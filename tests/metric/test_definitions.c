@@ -113,16 +113,15 @@ static void random_sources_can_be_up(void)
 }
 
 /* Node 2 is down from 1.005 to 6.005 s and pulls the publication afterwards. */
-static void members_that_were_down_have_a_latency(void)
+static void members_that_were_down_have_no_latency(void)
 {
     g_autoptr(RunResult) result = run_text("[scenario]\nduration = 20 s\n[network]\nlatency = 10 ms\n[overlay]\nkind = complete\nnodes = 3\n"
         "[protocol]\nkind = gossip\nmode = push-pull\nfanout = 2\ninfect = forever\nrounds = 15\ninterval = 1 s\n"
         "[workload w]\nkind = publish\nstart = 1 s\npublications = 1\n[failure f]\nkind = crash\nnodes = 2\nat = 1005 ms\nrecover-after = 5 s\n", 0);
     assert_ratio(result, "delivery_ratio", 2, 2);
     assert_ratio(result, "delivery_ratio_stayed", 1, 1);
-    g_assert_cmpfloat(metric_value(result, "latency_max_ms"), >=, 5005);
+    g_assert_cmpfloat(metric_value(result, "latency_max_ms"), <, 1100);
     g_assert_cmpfloat(metric_value(result, "caught_up"), ==, 1);
-    g_assert_cmpfloat(metric_value(result, "catch_up_mean_ms"), >=, 5005);
     g_assert_cmpfloat(metric_value(result, "reach_50_ms"), <, 1100);
     g_assert_cmpfloat(metric_value(result, "reach_99_ms"), >=, 5005);  /* node 2 is an expected member */
 }
@@ -270,7 +269,7 @@ int main(int argc, char **argv)
     CASE(a_failure_happens_before_a_message_at_the_same_time);
     CASE(a_publication_of_a_source_that_is_down_is_missed);
     CASE(random_sources_can_be_up);
-    CASE(members_that_were_down_have_a_latency);
+    CASE(members_that_were_down_have_no_latency);
     CASE(a_chain_has_no_duplicates);
     CASE(duplicates_depend_on_the_last_start);
     CASE(a_delivery_after_the_deadline_does_not_count);

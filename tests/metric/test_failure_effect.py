@@ -37,7 +37,7 @@ def runs(name: str, sections: str, threads: int, network: str = "", stream: str 
 
 def time_columns(name: str) -> int:
     """Counts the headings of a screen that have a unit of time."""
-    return len(re.findall(r"\(m?s\)", screens[name]))
+    return len(re.findall(r"\(m?s\)", screens[name].partition("restarted nodes")[0]))
 
 
 def ratios_since(condition: str) -> list[float]:

@@ -36,7 +36,7 @@ typedef struct {
     Pub pubs[46];
     guint pub_count;
     uint64_t depth[2][MOST_DEPTHS], age[2][MOST_AGES];      /* expected, delivered */
-    double useful, latency_sum, latency_count, caught_up, catch_up_sum;
+    double useful, latency_sum, latency_count, caught_up;
 } Recount;
 
 static bool is_end(const EventRow *row)
@@ -112,8 +112,8 @@ static void recount_delivery(Recount *all, Pub *pub, const DeliveryRow *row, boo
     pub->deliveries++;
     pub->delivered += expected;
     if (expected) pub->latencies[pub->latency_count++] = latency;
-    if (expected) all->latency_sum += latency, all->latency_count++;
-    if (!stays_up(all->result, row->node, pub->at, (double)row->delivered / 1e9)) all->catch_up_sum += latency, all->caught_up++;
+    if (stays_up(all->result, row->node, pub->at, (double)row->delivered / 1e9)) all->latency_sum += latency, all->latency_count++;
+    else all->caught_up++;
 }
 
 static void recount_pub(Recount *all, size_t s, uint32_t number, const uint32_t *hops)
@@ -225,7 +225,6 @@ static void assert_deliveries(const RunResult *result)
     g_assert_cmpfloat_with_epsilon(metric_value(result, "reach_50_ms"), time / reached, 0.01 * time / reached);
     g_assert_cmpfloat_with_epsilon(metric_value(result, "latency_mean_ms"), all.latency_sum / all.latency_count, 1e-6);
     g_assert_cmpfloat(metric_value(result, "caught_up"), ==, all.caught_up);
-    if (all.caught_up > 0) g_assert_cmpfloat_with_epsilon(metric_value(result, "catch_up_mean_ms"), all.catch_up_sum / all.caught_up, 1e-6);
     g_assert_cmpfloat(metric_row(result, "useful_ratio")->numerator, ==, all.useful);
 }
 
@@ -259,7 +258,8 @@ static void a_class_of_all_nodes(void)
             if (!g_str_has_suffix(row->name, "[class.all]")) continue;
             g_autofree char *name = g_strndup(row->name, strcspn(row->name, "["));
             g_test_message("%s%s", settings[i / 2], row->name);
-            g_assert_cmpfloat(row->value, ==, metric_value(result, name));
+            double whole = metric_row(result, name)->value;
+            g_assert_true(row->value == whole || (isnan(row->value) && isnan(whole)));
             compared++;
         }
         g_assert_cmpuint(compared, >=, 25);

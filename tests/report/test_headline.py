@@ -100,12 +100,12 @@ def pooled_costs():
 def earlier_results():
     restart = "[overlay] kind = star; [protocol] kind = tree; repair = grandparent; recover = yes; " \
               "[variant a]; [variant b]; [failure f] kind = crash; nodes = 2; recover-after = 3 s; at = "
-    for at, is_counted in ("5 ms", True), ("500 ms", False):
+    for at, is_counted in ("500 ms", True), ("9.5 s", False):
         check("--update" not in screen(restart + at), "new runs need no line on catch-ups")
         with closing(sqlite3.connect("out/results.db")) as db, db:
-            db.execute("UPDATE meta SET value = '1.0.0' WHERE key = 'version'")
+            db.execute("UPDATE meta SET value = '2.0.0' WHERE key = 'version'")
         equal("--update" in " ".join(text("compare", "out", "--details").split()), is_counted,
-              f"runs of 1.0.0 have one only if the ratio counts a catch-up: crash at {at}")
+              f"runs of 2.0.0 have one only if a node has caught up: crash at {at}")
 
 
 def members_that_leave():

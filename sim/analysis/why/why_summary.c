@@ -5,7 +5,9 @@
 
 void why_add_causes(Document *document, const MissTable *table)
 {
-    miss_table_add(document, table, &(WhyQuestion){ .node = NODE_NONE, .publication = PUBLICATION_NONE });
+    const WhyQuestion question = { .node = NODE_NONE, .publication = PUBLICATION_NONE };
+    miss_table_add(document, table, &question);
+    gap_table_add(document, table, &question);
 }
 
 void why_add_example(Document *document, const MissTable *table, Samples *samples, Trials *trials, WhyMemo *memo)

@@ -23,6 +23,7 @@ typedef struct {
     RankState standing;
     const char *reason; /* static words on why it is not ranked; else NULL */
     double score;       /* lower is better */
+    double tie_break;   /* decides between equal scores, in the same way */
     guint marks;        /* of its cell; a cost can also have MARK_PENDING_TIME */
 } Placing;
 

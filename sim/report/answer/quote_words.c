@@ -10,6 +10,7 @@
 #include "report/stored/account.h"
 #include "report/stored/final_losses.h"
 #include "report/stored/headline.h"
+#include "report/stored/latencies.h"
 #include "report/stored/model_use.h"
 #include "report/stored/row_facts.h"
 #include "report/stored/work.h"
@@ -82,6 +83,8 @@ Wording answer_wording(const Samples *samples, const OverviewColumn *column, boo
 {
     if (column->is_burden)
         return burden_wording(column);
+    if (column_is_of(column, CAUGHT_UP))
+        return (Wording){ "Catch-up", "", { "recovers", "recover" }, "", "", " of what nodes missed while down" };
     if (column->kind == OVERVIEW_METRIC)
         return wording_of_metric(samples, column->metric);
 

@@ -33,7 +33,6 @@ const char *obstacle_reason(Obstacle obstacle)
         [OBSTACLE_NO_PAIR] = "no pair of runs has both values",
         [OBSTACLE_STAR] = "one of the two values leaves out some observations",
         [OBSTACLE_LESS_WORK] = "the variant with the higher rate completes less",
-        [OBSTACLE_CATCH_UP] = "only one of the two also delivers to restarted nodes, which takes longer",
         [OBSTACLE_MISSES] =
             "the smaller percentile leaves out more observations, and might lose its lead if these counted",
         [OBSTACLE_FEWER_CASES] = "the smaller maximum covers fewer deliveries, and its 99th percentile does not lead",

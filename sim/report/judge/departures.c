@@ -57,16 +57,3 @@ double expected_without_departures(const Samples *samples, RowId row, const char
         return run->denominator;
     return fmin(run->denominator, run->numerator + other_misses_in(samples, row, run->replication));
 }
-
-/* Any protocol can have a copy in flight while a node restarts, but that copy is about as fast as the others.  The
- * runs decide, because a protocol need not declare that it catches up. */
-bool row_serves_restarted_nodes(const Samples *samples, guint variant, guint point)
-{
-    const double negligible_share = 0.001;
-    const double much_later = 2;
-
-    double count = samples_value(samples, variant, point, "caught_up");
-    double latency = samples_value(samples, variant, point, "catch_up_mean_ms");
-    return count > negligible_share * samples_value(samples, variant, point, "deliveries") &&
-           latency > much_later * samples_value(samples, variant, point, "latency_p50_ms");
-}

@@ -11,6 +11,3 @@ double share_without_departures(const Samples *samples, guint variant, guint poi
 
 /* The denominator of `run`, which is a value of `share` in the row, without these misses. */
 double expected_without_departures(const Samples *samples, RowId row, const char *share, const Sample *run);
-
-/* True if restarted members get publications that have long passed the others, which raises the latency. */
-bool row_serves_restarted_nodes(const Samples *samples, guint variant, guint point);

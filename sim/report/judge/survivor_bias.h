@@ -40,9 +40,6 @@ bool caveat_share_earns_mark(double share, const char *metric);
 /* True if caveat_coverage() earns a mark.  Tables and figures show it. */
 bool caveat_is_partial(const Samples *samples, guint variant, guint point, const char *metric);
 
-/* True if a value is unmarked, although its share would be low with the misses by departure. */
-bool caveat_omits_many_departures(const Samples *samples, RowId row, const char *metric);
-
 /* Says why caveat_is_partial() holds in a row, such as "delivery ratio below 99 %".  The text is never freed. */
 const char *caveat_condition(const Samples *samples, guint variant, guint point, const char *metric);
 

@@ -63,6 +63,8 @@ GArray *goal_shares(const Expect *goal, const Samples *samples, RowId row)
         const Sample *cases = &g_array_index(times->cases, Sample, i);
         run->denominator = has_ratio ? expected_without_departures(samples, row, ratio, cases)
                                      : run->denominator / fmax(coverage, 1e-9);
+        if (is_delivery_ratio(ratio)) /* a copy that follows a downtime has no latency, and is no miss */
+            run->denominator -= cases->numerator - run_times_count(times->runs->pdata[i]);
         run->value = run->denominator > 0 ? run->numerator / run->denominator : NAN;
     }
     return shares;

@@ -4,7 +4,6 @@
 #include <string.h>
 
 #include "core/metric_text.h"
-#include "report/judge/departures.h"
 #include "report/judge/flaw.h"
 #include "report/judge/interruption_lead.h"
 #include "report/judge/survivor_bias.h"
@@ -40,11 +39,6 @@ static bool gains_rate_with_less_work(const Samples *samples, const Finding *fin
            CAVEAT_FULL_COVERAGE * count_in(samples, slower, WORK_COMPLETED, sender);
 }
 
-static bool is_tail(const char *metric)
-{
-    return metric_text(measure_find(metric), METRIC_TAIL) != NULL;
-}
-
 static bool prefers_lower(const char *metric)
 {
     const MetricName *declared = measure_find(metric);
@@ -71,23 +65,6 @@ static bool is_worse_despite_advantage(const Samples *samples, const Finding *fi
            (of_larger == FLAW_LOWER_BOUND || of_larger == FLAW_OMITS_TAIL);
 }
 
-/* One row leaves out the nodes that went down, and the other waits for them.  Only a verdict that would hold if these
- * misses earned a star remains. */
-static bool treats_departures_unequally(const Samples *samples, const Finding *finding)
-{
-    RowId base = finding->rows.base, other = finding->rows.other;
-    if (!caveat_omits_many_departures(samples, base, finding->metric) &&
-        !caveat_omits_many_departures(samples, other, finding->metric))
-        return false;
-    if (row_serves_restarted_nodes(samples, base.variant, base.point) ==
-        row_serves_restarted_nodes(samples, other.variant, other.point))
-        return false;
-
-    RowId low, high;
-    return !is_tail(finding->metric) || !order_rows(finding, &low, &high) ||
-           caveat_omits_many_departures(samples, low, finding->metric);
-}
-
 static bool is_unfinished(Flaw flaw)
 {
     return flaw == FLAW_LOWER_BOUND || flaw == FLAW_UNFINISHED;
@@ -96,7 +73,7 @@ static bool is_unfinished(Flaw flaw)
 static Obstacle obstacle_of_values(const Samples *samples, const Finding *finding)
 {
     if (is_worse_despite_advantage(samples, finding))
-        return treats_departures_unequally(samples, finding) ? OBSTACLE_CATCH_UP : OBSTACLE_TOO_GOOD;
+        return OBSTACLE_TOO_GOOD;
 
     Flaw of_base = row_flaw(samples, finding->rows.base, finding->metric, FOR_VERDICT);
     Flaw of_other = row_flaw(samples, finding->rows.other, finding->metric, FOR_VERDICT);
@@ -106,8 +83,6 @@ static Obstacle obstacle_of_values(const Samples *samples, const Finding *findin
         return OBSTACLE_NO_PAIR;
     if (of_base != FLAW_NONE || of_other != FLAW_NONE)
         return OBSTACLE_STAR;
-    if (treats_departures_unequally(samples, finding))
-        return OBSTACLE_CATCH_UP;
     return gains_rate_with_less_work(samples, finding) ? OBSTACLE_LESS_WORK : OBSTACLE_NONE;
 }
 

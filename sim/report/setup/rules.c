@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* The rules under which rows compete, and which can differ although no key says so: the transport, and whether a
- * restarted node catches up. */
+/* The rules under which rows compete, and which can differ although no key says so: the transport. */
 #include "core/defaults.h"
 #include "report/format/layout.h"
 #include "report/setup/setup_private.h"
@@ -225,83 +224,10 @@ static void explain_carriers(const Description *setup, GPtrArray *footnotes)
     footnote->advice = g_strdup("To see all its bytes, add --metric" NO_BREAK "packet_bytes.");
 }
 
-static bool catches_up(const Description *setup, guint i)
-{
-    const VariantPhrases *phrases = variant_phrases(setup->samples, description_row(setup, i)->variant);
-    return phrases && phrases->catches_up;
-}
-
-/* A plug-in need not declare that it catches up, so the runs must confirm that a protocol does not. */
-bool cannot_catch_up(const Description *setup, guint place)
-{
-    const double negligible = 0.001; /* of all deliveries; a copy can be in flight while a node restarts */
-    const VariantPhrases *phrases = variant_phrases(setup->samples, description_row(setup, place)->variant);
-    if (!phrases || !phrases->restarts || phrases->catches_up || *phrases->catch_up || !count_rows(setup, catches_up))
-        return false;
-    if (description_is_planned(setup))
-        return false;
-
-    for (guint i = place; i < setup->rows->len; i += setup->variants) {
-        const RowId *row = description_row(setup, i);
-        double caught_up = samples_value(setup->samples, row->variant, row->point, "caught_up");
-        if (caught_up > negligible * samples_value(setup->samples, row->variant, row->point, "deliveries"))
-            return false;
-    }
-    return true;
-}
-
-static bool some_cannot_catch_up(const Description *setup)
-{
-    for (guint i = 0; i < setup->variants; i++)
-        if (cannot_catch_up(setup, i))
-            return true;
-    return false;
-}
-
-/* If only some variants catch up, returns the line of [protocol] with which another one would; else NULL. */
-static const char *catch_up_line(const Description *setup)
-{
-    const char *line = NULL;
-    for (guint i = 0; i < setup->variants; i++) {
-        const VariantPhrases *phrases = variant_phrases(setup->samples, description_row(setup, i)->variant);
-        if (phrases && *phrases->catch_up)
-            line = phrases->catch_up;
-    }
-    return count_rows(setup, catches_up) ? line : NULL;
-}
-
-static bool has_catch_up_key(const Description *setup, guint i)
-{
-    const VariantPhrases *phrases = variant_phrases(setup->samples, description_row(setup, i)->variant);
-    return phrases && *phrases->catch_up;
-}
-
-static void explain_catch_up(const Description *setup, GPtrArray *footnotes)
-{
-    const char *line = catch_up_line(setup);
-    if (!line && !some_cannot_catch_up(setup))
-        return;
-
-    g_autofree char *fetching = rows_text(setup, catches_up);
-    ResultNotice *footnote =
-        notices_add(footnotes, NOTICE_FOOTNOTE,
-                    "In %s, a restarted node fetches what it has missed. Not all variants do.", fetching);
-    if (!line)
-        return;
-
-    /* A [protocol] with a kind accepts only the keys of that kind. */
-    bool has_kind = settings_value(settings_file(setup->samples), "protocol", "kind") != NULL;
-    g_autofree char *unbroken = phrase_unbroken(line);
-    g_autofree char *others = rows_text(setup, has_catch_up_key);
-    footnote->advice = g_strdup_printf("Setting %s%s lets %s do so too.",
-                                       has_kind ? "protocol." : "[protocol]" NO_BREAK, unbroken, others);
-}
-
 void notes_on_rules(const Samples *samples, GPtrArray *footnotes)
 {
     g_auto(Description) setup = description_new(samples, NULL, NULL);
     explain_transport(&setup, footnotes);
     explain_carriers(&setup, footnotes);
-    explain_catch_up(&setup, footnotes);
     explain_unfair_settings(&setup, footnotes);
 }

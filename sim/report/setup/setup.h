@@ -38,7 +38,7 @@ char *setup_runs(const Samples *samples);
 /* Returns the line (char *) of each variant; none if there is only one. */
 GPtrArray *setup_variant_lines(const Samples *samples);
 
-/* Appends footnotes on the transport, and on catching up after a restart. */
+/* Appends footnotes on the transport, and on unfair settings. */
 void notes_on_rules(const Samples *samples, GPtrArray *footnotes);
 
 /* True if these rows (RowId) do not all use datagrams, connections, or the same communication model. */

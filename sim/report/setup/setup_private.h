@@ -234,9 +234,6 @@ bool transports_are_connections(const Description *setup);
 /* Names the transport of the variant of row number `place` in its line; NULL if there is nothing to say.  Free it. */
 char *transport_text(const Description *setup, guint place);
 
-/* True if other variants catch up after a restart, while that of row number `place` does not, and has no key for it. */
-bool cannot_catch_up(const Description *setup, guint place);
-
 /* ---- unfair.c ---- */
 
 void explain_unfair_settings(const Description *setup, GPtrArray *footnotes);

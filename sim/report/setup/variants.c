@@ -342,8 +342,6 @@ static GArray *items_of(const Description *setup, const PhraseUsage *usage, GHas
     if (exchange_bypasses_overlay(setup->samples, variant))
         add_item(&line, "", "messages go directly, not along the overlay", TOPIC_OVERLAY);
     add_kind(&line, "protocol", TOPIC_PROTOCOL);
-    if (cannot_catch_up(setup, variant))
-        add_item(&line, "", "a restarted node does not catch up", TOPIC_PROTOCOL);
     (void)add_phrases(&line, "group", TOPIC_PROTOCOL);
     (void)add_phrases(&line, "network", TOPIC_NETWORK);
     add_differing_keys(&line);

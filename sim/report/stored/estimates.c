@@ -6,6 +6,7 @@
 #include <math.h>
 #include <string.h>
 
+#include "core/metric_text.h"
 #include "report/stored/estimator.h"
 #include "report/format/range.h"
 #include "report/stored/final_losses.h"
@@ -84,10 +85,18 @@ void samples_forget_estimates(Samples *samples)
     g_dataset_destroy(samples); /* the caches of other files */
 }
 
+/* Equal runs need no pooling, whose rounding errors would give them an interval. */
+static bool pools_cases(const char *metric, const CellEstimates *cell)
+{
+    return metric_text(measure_find(metric), METRIC_OF_ALL_RUNS) && !isnan(cell->pooled.value) &&
+           cell->mean.least != cell->mean.most;
+}
+
 static CellEstimates cell_compute(const Samples *samples, guint variant, guint point, guint metric)
 {
     const char *name = samples_metric(samples, metric);
-    g_autoptr(GArray) runs = samples_runs(samples, variant, point, metric);
+    RowId row = { variant, point };
+    g_autoptr(GArray) runs = percentile_runs(samples, row, metric);
     CellEstimates cell = { .trials = runs_trials(name, runs) };
     Exposure exposure = cell.trials > 0 ? samples_exposure(samples, variant, point, name)
                                         : validity_of(samples, variant, point)->exposure;
@@ -96,9 +105,10 @@ static CellEstimates cell_compute(const Samples *samples, guint variant, guint p
 
     cell.mean = runs_estimate(name, runs, false, &exposure, samples->confidence);
     cell.pooled = runs_estimate(name, runs, true, &exposure, samples->confidence);
-    RowId row = { variant, point };
     cell.mean = times_allow_for_guess(samples, row, name, cell.mean, cell.trials);
     cell.pooled = times_allow_for_guess(samples, row, name, cell.pooled, cell.trials);
+    if (pools_cases(name, &cell))
+        cell.mean = cell.pooled;
     if (percentile_is_pooled(samples, row, name)) {
         Estimate percentile = percentile_of_runs(samples, row, name, runs, cell.mean);
         cell.mean = cell.pooled = estimate_unless_client_may_move(name, percentile, &exposure);
@@ -168,12 +178,14 @@ static Difference difference_compute(const Samples *samples, EntryKey key)
     const CellEstimates *base = samples_cell(samples, key.against, key.against_point, key.metric);
     bool pooled = key.kind == DIFFERENCE_REPORTED && other->mean.count && base->mean.count &&
                   (needs_pooling(name, other) || needs_pooling(name, base));
+    pooled |=
+        !metric_text(measure_find(name), METRIC_HISTOGRAM) && (pools_cases(name, other) || pools_cases(name, base));
 
-    g_autoptr(GArray) runs = samples_runs(samples, key.variant, key.point, key.metric);
-    g_autoptr(GArray) partners = samples_runs(samples, key.against, key.against_point, key.metric);
     RowPair rows = { { key.variant, key.point }, { key.against, key.against_point } };
-    bool are_percentiles =
-        percentile_is_pooled(samples, rows.other, name) && percentile_is_pooled(samples, rows.base, name);
+    g_autoptr(GArray) runs = percentile_runs(samples, rows.other, key.metric);
+    g_autoptr(GArray) partners = percentile_runs(samples, rows.base, key.metric);
+    bool are_percentiles = runs->len && partners->len && percentile_is_pooled(samples, rows.other, name) &&
+                           percentile_is_pooled(samples, rows.base, name);
     Paired paired = are_percentiles ? percentile_subtract(samples, rows, name, runs, partners)
                                     : row_pair_subtract(samples, rows, name, runs, partners, pooled);
     if (pooled && isnan(paired.difference.value)) /* one variant has delivered nothing in the pairs */

@@ -154,29 +154,12 @@ static bool has_earlier_runs(const Samples *samples)
                               "FROM run LEFT JOIN origin ON origin.run = run.id WHERE " QUERY_RUNS;
     g_autoptr(sqlite3_stmt) row = query_of_runs(samples, sql, NULL);
     while (sql_next(row))
-        if (strverscmp(query_text(row, 0), "1.1.0") < 0)
+        if (strverscmp(query_text(row, 0), "2.1.0") < 0)
             return true;
     return false;
 }
 
-/* The metric caught_up also counts members that were down at the publication, which the delivery ratio does not. */
-static bool ratio_counts_catch_ups(const Samples *samples)
+bool catch_ups_have_old_times(const Samples *samples)
 {
-    FOR_ROWS (row, samples) {
-        guint count;
-        const Sample *runs = samples_of_named(samples, row, "delivery_ratio", &count);
-        for (guint r = 0; r < count; r++) {
-            double uninterrupted = samples_named_at(samples, row, "deliveries", runs[r].replication) -
-                                   samples_named_at(samples, row, "caught_up", runs[r].replication);
-            if (runs[r].numerator > uninterrupted)
-                return true;
-        }
-    }
-
-    return false;
-}
-
-bool catch_ups_are_omitted(const Samples *samples)
-{
-    return ratio_counts_catch_ups(samples) && has_earlier_runs(samples);
+    return samples_has_value(samples, "catch_up_mean_ms") && has_earlier_runs(samples);
 }

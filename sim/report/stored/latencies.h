@@ -11,7 +11,7 @@
  * functions need it to be true. */
 bool latencies_are_stored(const Samples *samples, const char *ratio);
 
-/* True if the histograms have exactly the cases that the ratio counts.  It may be any metric. */
+/* True if the histograms have the cases that the ratio counts, except catch-ups.  It may be any metric. */
 bool latencies_match_ratio(const Samples *samples, const char *ratio);
 
 /* The ratio by which rows are compared in time: headline_metric(), or else that of all publications; NULL if neither has
@@ -37,6 +37,9 @@ SimTime latencies_quantile(const Samples *samples, const char *ratio, RowId row,
 /* Like latencies_race(), for the cases of a percentile whose times are stored. */
 Paired percentile_race(const Samples *samples, const char *percentile, RowPair rows, double share);
 
-/* A catch-up is a delivery to a member that was down or unsubscribed for some time since the publication.  True if the
- * delivery ratio counts catch-ups, and the runs are from before 1.1.0, which left these out of the latency. */
-bool catch_ups_are_omitted(const Samples *samples);
+/* The share of the publications missed while down that restarted members receive, and the time that 99 % need. */
+#define CAUGHT_UP "caught_up_ratio"
+#define CATCH_UP_TIME "catch_up_p99_ms"
+
+/* True if runs from before 2.1.0 have deliveries after a restart.  They timed these from the publication. */
+bool catch_ups_have_old_times(const Samples *samples);

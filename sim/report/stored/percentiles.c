@@ -3,6 +3,7 @@
 
 #include <math.h>
 
+#include "core/compare.h"
 #include "core/metric_text.h"
 #include "report/stored/estimator.h"
 #include "report/stored/times.h"
@@ -39,13 +40,53 @@ bool percentile_is_mean(const Samples *samples, RowId row, const char *metric)
            !percentile_is_pooled(samples, row, metric);
 }
 
+/* The level among the arrivals of these runs.  It exceeds 1 if too many cases are missing. */
+static double level_in(const Samples *samples, RowId row, const char *metric, const GArray *runs)
+{
+    const MetricName *declared = measure_find(metric);
+    if (!metric_text(declared, METRIC_RANKS_MISSES))
+        return percentile_level(declared);
+
+    const GArray *cases = times_of_row(samples, row, metric)->cases;
+    double arrived = 0, all = 0;
+    for (guint i = 0; i < cases->len; i++) {
+        const Sample *run = &g_array_index(cases, Sample, i);
+        if (!g_array_binary_search((GArray *)runs, run, compare_u32, NULL))
+            continue;
+
+        arrived += run->numerator;
+        all += run->denominator;
+    }
+    return percentile_level(declared) * all / arrived;
+}
+
+GArray *percentile_runs(const Samples *samples, RowId row, guint metric)
+{
+    const double rounding = 1e-12;
+    const char *name = samples_metric(samples, metric);
+    if (!metric_text(measure_find(name), METRIC_RANKS_MISSES) || !percentile_is_pooled(samples, row, name))
+        return samples_runs(samples, row.variant, row.point, metric);
+
+    const RowTimes *times = times_of_row(samples, row, name);
+    double level = level_in(samples, row, name, times->cases);
+    GArray *runs = g_array_new(FALSE, FALSE, sizeof(Sample));
+    for (guint i = 0; level <= 1 + rounding && i < times->cases->len; i++) {
+        uint32_t replication = g_array_index(times->cases, Sample, i).replication;
+        Sample run = { replication, samples_named_at(samples, row, name, replication), NAN, NAN };
+        if (isnan(run.value))
+            run.value = pooled_times_quantile(times->pool, level);
+        g_array_append_val(runs, run);
+    }
+    return runs;
+}
+
 Estimate percentile_of_runs(const Samples *samples, RowId row, const char *metric, const GArray *runs, Estimate mean)
 {
     if (runs_agree(runs) || !percentile_is_pooled(samples, row, metric))
         return mean;
 
     g_autoptr(PooledTimes) pool = times_pool(times_of_row(samples, row, metric), runs);
-    pooled_times_estimate(pool, percentile_level(measure_find(metric)), samples->confidence, &mean);
+    pooled_times_estimate(pool, fmin(level_in(samples, row, metric, runs), 1), samples->confidence, &mean);
     return mean;
 }
 
@@ -62,7 +103,7 @@ static double linearize(const Samples *samples, RowId row, const char *metric, G
     Estimate estimate = samples_named(samples, row.variant, row.point, metric);
     if (estimate.count != runs->len || isnan(estimate.low)) {
         estimate = runs_estimate(metric, runs, false, NULL, samples->confidence);
-        pooled_times_estimate(pool, percentile_level(measure_find(metric)), samples->confidence, &estimate);
+        pooled_times_estimate(pool, fmin(level_in(samples, row, metric, runs), 1), samples->confidence, &estimate);
     }
 
     g_autofree double *contributions = pooled_times_contributions(pool, &estimate, samples->confidence);

@@ -14,3 +14,7 @@ Estimate percentile_of_runs(const Samples *samples, RowId row, const char *metri
 
 /* Like row_pair_subtract(), for two rows whose percentile is pooled. */
 Paired percentile_subtract(const Samples *samples, RowPair rows, const char *metric, GArray *runs, GArray *base);
+
+/* Like samples_runs(), except for METRIC_RANKS_MISSES: there all runs with cases count together.  The array is empty if
+ * too many are missing.  Otherwise a run that misses too many has the percentile of all runs as its value. */
+GArray *percentile_runs(const Samples *samples, RowId row, guint metric);

@@ -166,7 +166,8 @@ static RowTimes *row_times_new(const Samples *samples, RowId row, const char *me
     times->cases = counted < 0 ? g_array_new(FALSE, FALSE, sizeof(Sample))
                                : samples_runs(samples, row.variant, row.point, (guint)counted);
 
-    bool is_complete = counted >= 0 || samples_find(samples->metrics, metric) < 0;
+    bool is_stored = samples_find(samples->metrics, metric) >= 0;
+    bool is_complete = counted >= 0 || !is_stored;
     for (guint i = 0; i < times->cases->len; i++) {
         const Sample *cases = &g_array_index(times->cases, Sample, i);
         guint index = row_index(samples, row);
@@ -174,16 +175,21 @@ static RowTimes *row_times_new(const Samples *samples, RowId row, const char *me
         RunTimes *all = histograms_find(histograms_of(samples), of_all, index, cases->replication);
 
         /* A part or phase that has all arrivals of its run needs no histogram of its own. */
-        if (run_times_count(all) == cases->numerator && (!own || is_of_deliveries))
+        bool has_value = !isnan(samples_named_at(samples, row, metric, cases->replication));
+        double arrivals = own && is_of_deliveries ? run_times_count(own) : cases->numerator;
+        if (is_of_deliveries && has_value) /* the ratio may count catch-ups too */
+            arrivals = fmin(arrivals, run_times_count(all));
+        if (all && run_times_count(all) == arrivals && (!own || is_of_deliveries))
             own = all;
         g_ptr_array_add(times->runs, own);
 
         double longest = is_of_deliveries ? longest_latency(samples, row, metric, cases->replication) : INFINITY;
         g_array_append_val(times->longest, longest);
 
-        /* Before 1.1.0, the histogram left out the deliveries after a restart. */
-        times->has_other_cases |= run_times_count(own) != cases->numerator;
-        is_complete &= (run_times_count(own) > 0 || cases->numerator == 0) && (!ratio || cases->denominator > 0);
+        /* A delivery that follows a downtime of its receiver has no latency. */
+        bool has_times = cases->numerator != 0 && (has_value || !is_of_deliveries || !is_stored);
+        times->has_other_cases |= !is_of_deliveries && run_times_count(own) != cases->numerator;
+        is_complete &= (run_times_count(own) > 0 || !has_times) && (!ratio || cases->denominator > 0);
     }
 
     times->pool = is_complete ? times_pool(times, times->cases) : NULL;

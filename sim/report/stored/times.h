@@ -10,7 +10,7 @@ typedef struct {
     GPtrArray *runs;   /* the RunTimes of these runs; NULL for a run without arrivals */
     PooledTimes *pool; /* NULL if some run lacks its histogram, as in the results of an earlier release */
     GArray *longest;   /* for each run, a time (double) that none of its arrivals exceeds; infinite if it is unknown */
-    bool has_other_cases; /* some histogram counts more or fewer cases than the ratio */
+    bool has_other_cases; /* some histogram of calls or messages counts more or fewer cases than the ratio */
 } RowTimes;
 
 /* `metric` has METRIC_HISTOGRAM, and may name a part.  The result lives until metrics are added. */

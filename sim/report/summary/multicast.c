@@ -5,6 +5,7 @@
 #include "core/metric_text.h"
 #include "report/judge/interruption.h"
 #include "report/stored/headline.h"
+#include "report/stored/latencies.h"
 #include "report/stored/settings.h"
 #include "report/summary/builder_private.h"
 
@@ -205,9 +206,22 @@ static void add_part_table(TableBuilder *builder, const char *kind, guint minimu
         notes_on_omission(table->footnotes, "Only %d of %u are shown.", MAX_PARTS, parts);
 }
 
+static void add_catch_up_table(TableBuilder *builder)
+{
+    if (!headline_has(builder->samples, CAUGHT_UP))
+        return;
+
+    builder_add(builder, CAUGHT_UP, COLUMN_INTERVALS);
+    builder_add_named(builder, CATCH_UP_TIME, NULL,
+                      column_group(builder->summary, "time from the restart, 99th percentile", CATCH_UP_TIME));
+    add_part_columns(builder, CAUGHT_UP, "nodes", "caught up, by node set (%)");
+    (void)builder_end_table(builder, "catch-up", "Publications that restarted nodes missed while down");
+}
+
 void multicast_add_tables(TableBuilder *builder)
 {
     add_main_table(builder);
+    add_catch_up_table(builder);
     add_members_table(builder);
     add_further_table(builder);
     add_part_table(builder, "nodes", 1, "Node sets");

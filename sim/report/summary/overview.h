@@ -26,7 +26,8 @@ typedef struct OverviewColumn {
     OverviewKind kind;
     const char *metric; /* for a time: that of its share */
     double level;
-    const struct OverviewColumn *share; /* for a time: the column of its share */
+    const struct OverviewColumn *share;     /* for a time: the column of its share */
+    const struct OverviewColumn *tie_break; /* orders the rows that have the same value here; may be NULL */
     Scale scale;
     bool has_difference;  /* beside it; true for the first metric of `answer`, and else for the shares */
     bool is_asked;        /* `answer` names it */
@@ -34,6 +35,12 @@ typedef struct OverviewColumn {
     bool is_burden;       /* only the answer quotes it, and less is better */
     GHashTable *findings; /* the cache of overview_finding() */
 } OverviewColumn;
+
+/* False if a metric of the user has taken the name. */
+static inline bool column_is_of(const OverviewColumn *column, const char *built_in)
+{
+    return g_str_equal(column->metric, built_in) && measure_is_built_in(built_in);
+}
 
 /* Returns a copy with an empty cache. */
 OverviewColumn *overview_column_new(OverviewColumn column);
@@ -79,6 +86,9 @@ CellText overview_text(const Overview *overview, const OverviewColumn *column, R
 
 /* The value that the cell prints; NaN if it has none. */
 double overview_number(const Overview *overview, const OverviewColumn *column, RowId row);
+
+/* True if a share reaches the level of its time only with the copies that follow a restart, which have no latency. */
+bool overview_needs_catch_ups(const Overview *overview, const OverviewColumn *column, RowId row);
 
 /* Free the text. */
 char *overview_heading(const Samples *samples, const OverviewColumn *column, bool has_unit);

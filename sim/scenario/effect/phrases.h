@@ -28,16 +28,13 @@ typedef struct {
 
 /* What is true of all nodes of a variant at all sweep points. */
 typedef struct {
-    GArray *phrases;      /* Phrase */
-    GArray *of_models;    /* the Phrase of the sections of communication models (model/role.h) */
-    GHashTable *idle;     /* the set of effects_idle_keys() */
-    bool catches_up;      /* nodes restart, and then fetch earlier publications */
-    const char *catch_up; /* if they restart and do not: the line of [protocol] that changes this, or else "" */
-    bool restarts;        /* nodes restart */
+    GArray *phrases;   /* Phrase */
+    GArray *of_models; /* the Phrase of the sections of communication models (model/role.h) */
+    GHashTable *idle;  /* the set of effects_idle_keys() */
     HiddenDefaults hidden;
 } VariantPhrases;
 
-/* Returns {VARIANT: {"phrases": […], "catches_up": …, …}}.  The plan must have no errors.  Free it. */
+/* Returns {VARIANT: {"phrases": […], …}}.  The plan must have no errors.  Free it. */
 char *phrases_json(const Plan *plan);
 
 /* Reads that text, and maps the name of each variant to its VariantPhrases.  The table is empty if `json` is NULL or

@@ -223,3 +223,7 @@ char *memo_settings(const Edited *edited, uint64_t seed);
 /* The findings of trials, under any key.  Large ones are kept only while there is room. */
 void memo_add_findings(WhyMemo *memo, const char *key, GByteArray *findings);
 GByteArray *memo_findings(const WhyMemo *memo, const char *key);
+
+/* ---- gap_causes.c ---- */
+
+GapCounts gaps_classify(const Ablation *ablation);

@@ -204,16 +204,6 @@ static void a_caveat_names_the_lowest_share(void)
     }
 }
 
-static void catching_up_is_frequent_and_late(void)
-{
-    g_autoptr(Samples) samples =
-        invent("deliveries: 2000; latency_p50_ms: 10; caught_up: 3; catch_up_mean_ms: 21; row b;"
-               "deliveries: 2000; latency_p50_ms: 10; caught_up: 2; catch_up_mean_ms: 21; row c;"
-               "deliveries: 2000; latency_p50_ms: 10; caught_up: 3; catch_up_mean_ms: 20");
-    for (guint variant = 0; variant < 3; variant++)
-        g_assert_cmpint(row_serves_restarted_nodes(samples, variant, 0), ==, variant == 0);
-}
-
 #define FAILS(first, last, due) \
     "delivery_ratio: 3/4; delivery_ratio_failure: 1/2; latency_failure_p99_ms: 5; run_facts(first_due_during_s, " \
     "last_due_during_s, publications_due_during) VALUES (" #first ", " #last ", " #due ");"
@@ -324,7 +314,6 @@ int main(int argc, char **argv)
     CASE(an_empty_cell_has_a_reason);
     CASE(a_footnote_counts_the_absences);
     CASE(a_caveat_names_the_lowest_share);
-    CASE(catching_up_is_frequent_and_late);
     CASE(the_failure_leads_if_its_times_are_equal);
     CASE(runs_count_if_they_have_a_value);
     CASE(equal_runs_show_no_interval);

@@ -48,7 +48,6 @@ static void a_winner_needs_a_significant_difference(void)
 
 #define HALF "; delivery_ratio: 5/10"
 #define DEPARTED HALF "; missed_by_departure: 5"
-#define CATCHES_UP "; caught_up: 5; catch_up_mean_ms: 900"
 #define OPEN "; delivery_gap_open: 1"
 #define WORK(rate, count, share) "completed_per_s: " #rate "; work_completed: " #count "; completed_ratio: " #share
 
@@ -88,13 +87,7 @@ static const struct {
     { "delivery_gap_max_ms: 1" B "delivery_gap_max_ms: 2" OPEN, OBSTACLE_TOO_GOOD },
     { "delivery_gap_max_ms: 1" OPEN B "delivery_gap_max_ms: 2" OPEN, OBSTACLE_UNFINISHED },
 
-    { "latency_p99_ms: 1" DEPARTED B "latency_p99_ms: 2" CATCHES_UP, OBSTACLE_CATCH_UP },
-    { "latency_p99_ms: 1" DEPARTED B "latency_p99_ms: 2" HALF CATCHES_UP, OBSTACLE_CATCH_UP },
-    { "latency_p99_ms: 2" DEPARTED B "latency_p99_ms: 2" CATCHES_UP, OBSTACLE_CATCH_UP },
-    { "latency_p99_ms: 3" DEPARTED B "latency_p99_ms: 2" CATCHES_UP, OBSTACLE_NONE },
-    { "latency_p50_ms: 3" DEPARTED B "latency_p50_ms: 2" CATCHES_UP, OBSTACLE_CATCH_UP },
     { "latency_p50_ms: 1" DEPARTED B "latency_p50_ms: 2", OBSTACLE_NONE },
-    { "latency_p50_ms: 1" B "latency_p50_ms: 2" CATCHES_UP, OBSTACLE_NONE },
 
     { "latency_p99_ms: 1" B "latency_p99_ms: 2" OVERLOADED, OBSTACLE_TOO_GOOD },
     { "latency_p99_ms: 1" OVERLOADED B "latency_p99_ms: 2", OBSTACLE_UNFINISHED },

@@ -188,21 +188,20 @@ static void a_divided_bucket_gives_no_lead(void)
     }
 }
 
-static void earlier_latencies_lack_the_catch_ups(void)
+static void earlier_catch_ups_have_other_times(void)
 {
     static const struct {
         const char *results;
-        bool lacks_them;
+        bool are_old;
     } rows[] = {
-        { "delivery_ratio: 8/9; deliveries: 9; caught_up: 2; origin(version) VALUES ('1.0.0')", true },
-        { "deliveries: 9; caught_up: 2; delivery_ratio: 8/9" META("version", "1.0.0"), true },
-        { "caught_up: 2; delivery_ratio: 8/9; deliveries: 9" META("version", "0.9.0"), true },
-        { "delivery_ratio: 8/9; deliveries: 9; caught_up: 2" META("version", "1.1.0"), false },
-        { "delivery_ratio: 7/9; deliveries: 9; caught_up: 2" META("version", "1.0.0"), false },
+        { "catch_up_mean_ms: 2; origin(version) VALUES ('1.0.0')", true },
+        { "catch_up_mean_ms: 2" META("version", "2.0.0"), true },
+        { "catch_up_mean_ms: 2" META("version", "2.1.0"), false },
+        { "caught_up: 0" META("version", "2.0.0"), false },
     };
     EACH_ROW (row, rows) {
         g_autoptr(Samples) samples = invent_last_row(row->results);
-        g_assert_cmpint(catch_ups_are_omitted(samples), ==, row->lacks_them);
+        g_assert_cmpint(catch_ups_have_old_times(samples), ==, row->are_old);
     }
 }
 
@@ -219,6 +218,6 @@ int main(int argc, char **argv)
     CASE(passing_damage_is_at_most_twice_the_worst_run);
     CASE(shares_count_the_latencies_up_to_the_limit);
     CASE(a_divided_bucket_gives_no_lead);
-    CASE(earlier_latencies_lack_the_catch_ups);
+    CASE(earlier_catch_ups_have_other_times);
     return g_test_run();
 }

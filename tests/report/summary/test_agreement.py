@@ -115,12 +115,6 @@ def is_equal_in_all_rows(name, rows):
     return len(cells) == 1 and not re.search("[>*]", cells.pop()) and not differing
 
 
-def omits_departures(name, row):
-    """A latency has no star although over 1 % is missed.  Whether it is compared depends on who catches up."""
-    ratio = next(iter(row.cells))
-    return name == LATENCY_OF[ratio] and float(row.cells[ratio].strip(">*")) <= 99
-
-
 def check_in_time(table, rows):
     """A share has the marks of the delivery ratio, and exceeds it at most by its rounding."""
     for line, row in zip(table.rows, rows, strict=True):
@@ -153,8 +147,7 @@ def check_compare(rows):
             assert cells == [each.cells[name] + each.marks for each in (row, baselines[row.upload])], (line, row)
             obstacles = "[*]" if name == INTERRUPTION else "[>*]"
             can_subtract = is_numeric(first) and is_numeric(second) and not re.search(obstacles, first + second)
-            may_refuse = can_subtract and any(omits_departures(name, each) for each in (row, baselines[row.upload]))
-            may_refuse |= can_subtract and name == INTERRUPTION and "limit of lateness" in document
+            may_refuse = can_subtract and name == INTERRUPTION and "limit of lateness" in document
             assert may_refuse or any(map(is_numeric, rest)) == can_subtract, line
 
 

@@ -148,7 +148,7 @@ def transport() -> None:
 def catching_up() -> None:
     shown = case("restart-backlog", "--replications", 1)
     has(shown, r"it missed; heartbeat = 16 s; recover-last = no pull .* does not catch up.* pull-backlog .* "
-        r"the last 10 min.* \[protocol\] backlog = 1 h", "the rules for restarted nodes differ")
+        r"the last 10 min", "the rules for restarted nodes differ")
     check(means("delivery_ratio")["pull"] < 0.9, "and so do the results")
     shown = case("restart-backlog", "--replications", 1, "--set", "protocol.backlog=1h")
     check(set(means("delivery_ratio").values()) == {1} and "backlog = 1 h" not in joined(shown),
@@ -156,9 +156,8 @@ def catching_up() -> None:
 
     pull = BASE + RING + "[protocol]\nkind = mesh-pull\n" + CRASH
     lacks(written(pull), "catch up", "without restarts, the rule has no effect")
-    has(written(pull + "recover-after = 4 s\n[variant a]\n[variant b]\nprotocol.kind = gossip\nprotocol.mode = pull\n"),
-        r"protocol\.backlog = 1 h", "pull gossip catches up")
-    check(means("caught_up")["a"] == 0 and means("caught_up")["b"] >= 4, "with the four publications of the downtime")
+    written(pull + "recover-after = 4 s\n[variant a]\n[variant b]\nprotocol.kind = gossip\nprotocol.mode = pull\n")
+    check(means("caught_up")["a"] == 0 and means("caught_up")["b"] >= 4, "pull gossip fetches the four of the downtime")
 
 
 def setup() -> None:

@@ -146,7 +146,9 @@ def own_crash_earns_no_star():
 def catching_up_is_not_punished():
     study(REBOOT + "[variant patient] protocol.kind = tree; protocol.repair = grandparent; protocol.recover = yes")
     for metric in P99, "latency_mean_ms":
-        equal(stars_and_verdict(metric), (False, False, NONE), f"{metric}: ignoring a restarted node does not win")
+        shown = text("compare", "out", "--format", "markdown", "--metric", metric)
+        check(not markdown_tables(shown) and "no difference" in shown,
+              f"{metric}: ignoring a restarted node does not win", shown)
 
 
 def floods_under_churn():
@@ -157,15 +159,6 @@ def floods_under_churn():
     check(max(ratios) < 99, "churn costs both floods over 1 % of their deliveries", ratios)
     equal([stars_and_verdict(metric) for metric in (P99, MEDIAN)], [(False, False, "flood")] * 2,
           "the one that does not wait is faster")
-
-
-def gossip_serves_restarted_nodes():
-    """GossipSub does not declare that it catches up, but it announces recent publications to a node that returns."""
-    study("[overlay] kind = random-regular; degree = 8; nodes = 50; [network] latency = uniform(50 ms, 250 ms); "
-          "[workload w] interval = 500 ms; publications = 30; "
-          "[failure f] kind = churn; session = exponential(8 s); downtime = exponential(2 s); "
-          "[variant flood]; [variant gossipsub] protocol.kind = gossipsub; overlay.degree = 16")
-    equal(stars_and_verdict(P99), (False, False, NONE), "a flood does not beat it by leaving these nodes out")
 
 
 starred_tails_can_lose()
@@ -179,5 +172,4 @@ report_names_the_mean_of_maxima()
 own_crash_earns_no_star()
 catching_up_is_not_punished()
 floods_under_churn()
-gossip_serves_restarted_nodes()
 end()

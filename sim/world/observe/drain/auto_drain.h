@@ -3,7 +3,7 @@
  *
  * Each try is an ordinary run whose end is known in advance.  So failure plans and threads need nothing, and the
  * metrics are those of the same drain written as a number.  A try replaces the earlier result only if it shows that the
- * end has mattered: it delivers more, or the earlier one has ended within the cost window. */
+ * end has mattered: it delivers more, or the earlier one has ended within the cost window or the catch-up. */
 #pragma once
 #include "world/observe/drain/outstanding.h"
 
@@ -28,6 +28,7 @@ typedef struct Ending {
     SimTime needed;        /* from the last publication to the last delivery, or the last cost that counts; ns */
     SimTime patient_drain; /* a longer drain that outlasts the healings and timers for which members may wait; or 0 */
     SimTime cost_drain;    /* a longer drain that covers the cost window; or 0 */
+    SimTime return_drain;  /* a longer drain that covers the planned restarts, and the catch-up after them; or 0 */
     SimTime search_time;   /* for which orphans may still search for a parent after the last delivery (patience.h) */
     bool goes_on;          /* members that stayed up were reached in the second half of the drain */
     bool misses_are_final; /* no longer try can deliver more (quiescence.h) */
@@ -37,6 +38,7 @@ typedef struct Ending {
     bool awaits_accidents; /* members lack publications that they may fetch after a false suspicion (slow_contacts.h) */
     uint64_t delivered;    /* the numerator of delivery_ratio */
     uint64_t deliveries;   /* also those to members that were not expected */
+    uint64_t gaps, filled; /* the denominator and the numerator of caught_up_ratio */
     uint64_t stayed;       /* the denominator of delivery_ratio_stayed */
     double cost;           /* payload bytes per byte delivered */
     uint64_t events;       /* budget_events() */
@@ -56,6 +58,7 @@ RunResult *auto_drain_continue(RunTry *run, const Scenario *scenario, uint64_t s
 
 /* False if a try that ends like this is not followed by a longer one.  `goes_on` is as in Ending, or true if unknown. */
 bool auto_drain_may_lengthen(const Outstanding *left, bool goes_on);
+bool auto_drain_may_await_returns(const World *world, const Outstanding *left); /* the same for restarted members */
 
 /* Returns the latest engine time until which a run waits for members that lack a publication, if its last delivery was
  * at `done`. */

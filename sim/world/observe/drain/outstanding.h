@@ -19,6 +19,10 @@ typedef struct {
     Awaited open; /* like `either`, but also the members that have restarted since, or will restart */
     const PublicationState *first_under_way; /* NULL if no member waits for one */
     bool has_copies;                         /* a copy is in flight of a publication for which a member waits */
+
+    /* The open gaps (catch_up.h) whose member has been up since its restart, and whose publication some node has. */
+    uint64_t gaps;
+    bool gaps_have_copies; /* a copy of such a publication is in flight */
 } Outstanding;
 
 /* True if the protocol stores only publications that it still has to send or request. */
