@@ -61,4 +61,28 @@ check(1 - mean("delivery_ratio") > 2 * (1 - mean("delivery_ratio", KEEP_ALIVE)),
 screen = text("why", "s.ini", "-j1", SILENT, KEEP_ALIVE, NO_RESEND, "--variant=default")
 said = " ".join(screen.partition("\n\n")[2].split())
 check("is [overlay]" not in said and "keep-alive = 5 s" not in said, "neither is named once it is set", said)
+
+# A flood never waits.  But with two neighbors each, the crashes cut nodes off until they are a replacement.
+write("cut.ini", """[scenario]
+replications = 1
+seed = 2
+drain = 20 s
+[network]
+latency = 10 ms
+[overlay]
+kind = hyparview
+nodes = 12
+active = 2
+[protocol]
+kind = flood
+[workload w]
+kind = publish
+publications = 1
+[failure f]
+kind = crash
+nodes = 7..11
+""")
+stories = "".join(text("why", "cut.ini", f"--node={node}", "--publication=0") for node in range(1, 7))
+check("overlay.resend" in stories and "for the protocol" not in stories, "a wait for a new neighbor names its key", stories)
+check("resend = yes" in " ".join(text("run", "cut.ini", "-o", "cut").split()), "and so does the set-up")
 end()

@@ -281,6 +281,9 @@ static char *activity_text(const Why *why, const StoryHop *hop, TimePart part)
     if (part == TIME_TRAVELLING || part == TIME_SENDING)
         return g_strdup(why_part_words(part));
 
+    if (part == TIME_PROTOCOL && hop->resent_by)
+        return g_strdup_printf("waiting for a new neighbor (overlay.%s)", hop->resent_by);
+
     g_autofree char *where = why_wait_text(why, part, hop->at[part]);
     if (part != TIME_PROTOCOL || !hop->request)
         return g_strconcat("waiting ", where, NULL);
