@@ -20,7 +20,7 @@ def metric(name: str) -> float:
 
 
 def plumtree(overlay: str, keys: str = "", workload: str = "publications = 20") -> str:
-    return (f"[overlay]\nnodes = 50\nkind = {overlay}\n[protocol]\nkind = plumtree\n{keys}\n"
+    return (f"[overlay]\nnodes = 50\nkind = {overlay}\n[protocol]\nkind = plumtree\nfirst-flood = off\n{keys}\n"
             f"[workload w]\nkind = publish\n{workload}\n")
 
 

@@ -155,7 +155,8 @@ static void it_works_on_a_changing_overlay(void)
 /* The first publication of a source is flooded, and leaves the tree of the fastest paths. */
 static void a_tree_per_source_is_as_fast_as_a_flood(void)
 {
-    static const char *const kinds[] = { "flood", "plumtree\ntrees = per-source", "plumtree\ntimeout1 = 660 ms" };
+    static const char *const kinds[] = { "flood", "plumtree\ntrees = per-source",
+                                         "plumtree\ntimeout1 = 660 ms\nfirst-flood = off" };
     static const char *const meshes[] = { "random-regular\ndegree = 5\nnodes = 100", "complete\nnodes = 70" };
     for (size_t m = 0; m < G_N_ELEMENTS(meshes); m++) {
         RunResult *results[3];

@@ -109,25 +109,8 @@ bool transport_needs_timeout(const Plan *plan, uint32_t variant, uint32_t point)
 
 /* ---- the errors ---- */
 
-/* The rows that leave a key to its default, in two groups that would get different values. */
-typedef struct {
-    GArray *rows[2]; /* of uint32_t: indices in Plan.scenarios, ascending */
-} Split;
-
-static Split split_new(void)
-{
-    return (Split){ { g_array_new(FALSE, FALSE, sizeof(uint32_t)), g_array_new(FALSE, FALSE, sizeof(uint32_t)) } };
-}
-
-static void split_clear(Split *split)
-{
-    g_array_unref(split->rows[0]);
-    g_array_unref(split->rows[1]);
-}
-
-G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(Split, split_clear)
-
-/* Names the first few rows.  A variant stands for all its sweep points.  Free the text. */
+/* Names the first few of `rows`, which has ascending indices in Plan.scenarios.  A variant stands for all its sweep
+ * points.  Free the text. */
 static char *rows_text(const Plan *plan, const GArray *rows)
 {
     enum { MOST_NAMED = 3 };
@@ -160,55 +143,22 @@ static const char *in_each_file(const Plan *plan)
     return layers_origin(plan->layers, 0).file ? " of each file" : "";
 }
 
-/* Says where `over` goes, so that it does not reach a variant that keeps datagrams.  Returns NULL for [protocol]. */
-static char *variant_lines(const Plan *plan, const Split *split)
+/* Returns the lines that give connections to the variants in question, but to none that keeps datagrams.  Free them. */
+static char *connection_lines(const Plan *plan, const bool *is_asked)
 {
     const Edit edit = { "protocol", NULL, "over", "connection", false };
-    g_autofree bool *is_asked = g_new0(bool, plan->variant_count);
-    for (size_t g = 0; g < G_N_ELEMENTS(split->rows); g++)
-        for (guint i = 0; i < split->rows[g]->len; i++)
-            is_asked[g_array_index(split->rows[g], uint32_t, i) / plan->point_count] = true;
-
     bool spares_some = false;
     g_autoptr(GString) lines = g_string_new("");
-    for (uint32_t v = 0; v < plan->variant_count; v++) {
+    for (uint32_t v = 0; v < plan->variant_count && advice_layer(plan->layers, &edit) == LAYER_VARIANT; v++) {
         const Scenario *first = plan->scenarios[v * plan->point_count];
-        spares_some |= !is_asked[v] && transport_keeps_datagrams(first, first->protocol.variant);
-        if (!is_asked[v] || advice_layer(plan->layers, &edit) != LAYER_VARIANT)
-            continue;
-
         g_autofree char *line = advice_line(plan, v, 0, &edit), *place = advice_written_place(plan->layers, v, &edit);
-        g_string_append_printf(lines, "%s'%s' %s", lines->len ? " and " : "", line, place);
+        if (is_asked[v])
+            g_string_append_printf(lines, "%s'%s' %s", lines->len ? " and " : "", line, place);
+        else
+            spares_some |= transport_keeps_datagrams(first, first->protocol.variant);
     }
-    return spares_some && lines->len ? g_strdup(lines->str) : NULL;
-}
-
-static void report_over(const Plan *plan, const Split *split, bool has_auto, Faults *faults)
-{
-    g_autofree char *losing = rows_text(plan, split->rows[false]), *resending = rows_text(plan, split->rows[true]);
-    g_autofree char *lines = variant_lines(plan, split);
-    if (!lines)
-        lines = g_strconcat("'over = connection' in [protocol]", in_each_file(plan), NULL);
-
-    faults_add(
-        faults, line_of(plan, "protocol"), "protocol", "over",
-        "missing: by default, lost messages would be resent in %s, but not in %s; %sto resend in all these rows, "
-        "write %s; to resend only on the links of overlays such as hyparview, write 'over = datagram' in "
-        "[protocol]%s",
-        resending, losing, has_auto ? "remove the value auto, and " : "", lines, in_each_file(plan));
-}
-
-static void report_timeout(const Plan *plan, const Split *split, bool asks_for_over, Faults *faults)
-{
-    g_autofree char *fixed = rows_text(plan, split->rows[false]), *dynamic = rows_text(plan, split->rows[true]);
-    const char *usual = params_find(network_params, "connection-timeout")->fallback;
-    faults_add(
-        faults, line_of(plan, "network"), "network", "connection-timeout",
-        "missing%s: by default, a connection would outlast a cut of %s in %s, but only of " DEFAULT_TIMEOUT
-        " in %s; to wait as QUIC does, write 'connection-timeout = %s' in [network]%s; to notice crashes as soon "
-        "as a tree does, write 'connection-timeout = " DEFAULT_TIMEOUT "' in [network]%s",
-        asks_for_over ? " for over = connection" : "", usual, fixed, dynamic, usual, in_each_file(plan),
-        in_each_file(plan));
+    return spares_some ? g_strdup(lines->str)
+                       : g_strconcat("'over = connection' in [protocol]", in_each_file(plan), NULL);
 }
 
 static bool is_unwritten(const Entry *over)
@@ -219,7 +169,8 @@ static bool is_unwritten(const Entry *over)
 /* Returns true if it has reported an error. */
 static bool check_over(const Plan *plan, const GPtrArray *settings, Faults *faults)
 {
-    g_auto(Split) by_resending = split_new();
+    g_autoptr(GArray) resending = g_array_new(FALSE, FALSE, sizeof(uint32_t)), losing = g_array_copy(resending);
+    g_autofree bool *is_asked = g_new0(bool, plan->variant_count);
     bool has_auto = false;
     for (uint32_t i = 0; i < settings->len; i++) {
         const Scenario *row = plan->scenarios[i];
@@ -227,20 +178,27 @@ static bool check_over(const Plan *plan, const GPtrArray *settings, Faults *faul
         if (!row->protocol.config || !is_unwritten(over) || transport_keeps_datagrams(row, row->protocol.variant))
             continue;
 
-        g_array_append_val(by_resending.rows[scenario_has_connections(row)], i);
+        g_array_append_val(scenario_has_connections(row) ? resending : losing, i);
+        is_asked[i / plan->point_count] = true;
         has_auto |= over != NULL;
     }
+    if (!resending->len || !losing->len)
+        return false;
 
-    bool differs = by_resending.rows[false]->len && by_resending.rows[true]->len;
-    if (differs)
-        report_over(plan, &by_resending, has_auto, faults);
-    return differs;
+    g_autofree char *some = rows_text(plan, resending), *others = rows_text(plan, losing);
+    g_autofree char *lines = connection_lines(plan, is_asked);
+    faults_add(faults, line_of(plan, "protocol"), "protocol", "over",
+               "missing: by default, lost messages would be resent in %s, but not in %s; %sto resend in all these "
+               "rows, write %s; to resend only on the links of overlays such as hyparview, write 'over = datagram' "
+               "in [protocol]%s",
+               some, others, has_auto ? "remove the value auto, and " : "", lines, in_each_file(plan));
+    return true;
 }
 
 /* If `over` is asked for, the answer may give connections to more rows. */
 static void check_timeout(const Plan *plan, const GPtrArray *settings, bool asks_for_over, Faults *faults)
 {
-    g_auto(Split) by_dynamic = split_new();
+    g_autoptr(GArray) fixed = g_array_new(FALSE, FALSE, sizeof(uint32_t)), dynamic = g_array_copy(fixed);
     for (uint32_t i = 0; i < settings->len; i++) {
         const Scenario *row = plan->scenarios[i];
         if (!row->protocol.config || ini_entry(settings->pdata[i], "network", NULL, "connection-timeout"))
@@ -248,11 +206,19 @@ static void check_timeout(const Plan *plan, const GPtrArray *settings, bool asks
 
         const Entry *over = ini_entry(settings->pdata[i], "protocol", NULL, "over");
         if (scenario_has_connections(row) || (asks_for_over && is_unwritten(over)))
-            g_array_append_val(by_dynamic.rows[scenario_overlay(row)->live != NULL], i);
+            g_array_append_val(scenario_overlay(row)->live ? dynamic : fixed, i);
     }
+    if (!fixed->len || !dynamic->len)
+        return;
 
-    if (by_dynamic.rows[false]->len && by_dynamic.rows[true]->len)
-        report_timeout(plan, &by_dynamic, asks_for_over, faults);
+    g_autofree char *some = rows_text(plan, fixed), *others = rows_text(plan, dynamic);
+    const char *usual = params_find(network_params, "connection-timeout")->fallback, *files = in_each_file(plan);
+    faults_add(faults, line_of(plan, "network"), "network", "connection-timeout",
+               "missing%s: by default, a connection would outlast a cut of %s in %s, but only of %s in %s; to wait as "
+               "QUIC does, write 'connection-timeout = %s' in [network]%s; to notice crashes as soon as a tree does, "
+               "write 'connection-timeout = %s' in [network]%s",
+               asks_for_over ? " for over = connection" : "", usual, some, DEFAULT_TIMEOUT, others, usual, files,
+               DEFAULT_TIMEOUT, files);
 }
 
 /* A call is one datagram of any size, so loss would hit a large message no harder than a small one. */

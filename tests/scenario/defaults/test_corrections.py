@@ -70,6 +70,7 @@ equal(*(Result(scenario(*slow, "overlay.nodes = 12; scenario.replications = 1", 
 # 100 publications per second need 10 requests per round trip of 100 ms.  From 4 s, an answer takes 400 ms.
 slowed = scenario("overlay.kind = chain; overlay.nodes = 2; network.latency = 50 ms; scenario.replications = 1",
                   "protocol.kind = mesh-pull; protocol.announce = immediate; record.deliveries = yes",
+                  "protocol.timeout = 2 s",
                   "workload.w.interval = 10 ms; workload.w.publications = 1200; scenario.duration = 12 s",
                   "failure.f.kind = slow; failure.f.nodes = 0; failure.f.factor = 4; failure.f.at = 4 s")
 (early, late), = run(slowed)("SELECT sum(delivered_s < 4), sum(delivered_s >= 8) FROM delivery WHERE node = 1")

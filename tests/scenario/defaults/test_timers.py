@@ -82,6 +82,11 @@ near(mean(path, "latency_max_ms", "--set", "protocol.timeout1=20 ms"), 5 * 50 + 
 write("set.ini", open(path, encoding="utf-8").read() + "[nodes a]\nmembers = 2\nprotocol.timeout1 = 20 ms\n")
 near(mean("set.ini", "latency_max_ms"), 5 * 50 + 20, "also that of a node set", absolute=0.01)
 
+# The request for a publication comes two round trips after it was sent.
+path = study(RING, PLUMTREE, "latency = 10 s", "publications = 2\ninterval = 100 s",
+             "[failure f]\nkind = crash\nnodes = 1\nat = 99 s")
+equal(mean(path, "delivery_ratio", "--set", "scenario.drain=200 s"), 1, "a node keeps a publication for distant neighbors")
+
 # The margin is 1 ms, twice the jitter's p99, and the time to send and process 16 packets.
 TRIANGLE = "kind = ring\nnodes = 3"
 for network, workload, wanted, what in (

@@ -33,8 +33,8 @@ DATAGRAMS, NEAR = "protocol.over = datagram", "network.latency = 50 ms"
 equal(listed(scenario(PLAIN)), ["scenario.drain = auto", "scenario.cost-window = stream", "scenario.settle = 60 s"],
       "keys without an effect or a change are not listed")
 supplies("tree", "drain = 800 s; heartbeat = -; retry = 32 s; max-degree = 3", TREE, FILE)
-supplies("pull", "timeout = 64 s; period = 5 s; availability = -", PULL, FILE, DATAGRAMS)
-supplies("pull over connections, with 12 round trips of slow start", "timeout = 65.3 s", PULL, FILE, NEAR)
+supplies("pull", "timeout = 64.001 s; timeout-trips = 2; period = 5 s; availability = -", PULL, FILE, DATAGRAMS)
+supplies("pull over connections, with 12 round trips of slow start", "timeout = 64.001 s; timeout-trips = 14", PULL, FILE, NEAR)
 supplies("periodic pull keeps its period", "period = -", PULL, "protocol.announce = periodic")
 supplies("Scribe", "timeout = 3.5 s; max-degree = upload", SCRIBE, STREAM)
 supplies("Scribe without a stream", "timeout = 3.5 s; max-degree = -", SCRIBE, FILE)
@@ -43,8 +43,8 @@ supplies("Scribe with the slower heartbeat of a node set", "timeout = 17.5 s", S
          "nodes.slow.members = 3; nodes.slow.protocol.heartbeat = 5 s")
 supplies("NICE", "timeout = 3.5 s; settle = 300 s", NICE, FILE)
 supplies("Cyclon", "settle = 120 s", DYNAMIC, "overlay.kind = cyclon; overlay.period = 4 s")
-supplies("Plumtree", "timeout1 = 128.1 s; timeout2 = 64.1 s; keep = 1281 s", DYNAMIC, FILE, DATAGRAMS, NEAR,
-         "protocol.kind = plumtree")
+supplies("Plumtree", "timeout1 = 128.001 s; timeout2 = 64.001 s; timeout1-trips = 1; keep = 1281.01 s", DYNAMIC, FILE,
+         DATAGRAMS, NEAR, "protocol.kind = plumtree")
 supplies("a written heartbeat", "timeout = 140 s; settle = 1200 s", NICE, "overlay.heartbeat = 40 s")
 supplies("a duration needs no drain", "drain = -", TREE, FILE, "scenario.duration = 1 h")
 supplies("packets and parity", "drain = 1600 s; retry = 8 s", TREE, FILE,
@@ -52,7 +52,7 @@ supplies("packets and parity", "drain = 1600 s; retry = 8 s", TREE, FILE,
 supplies("random sizes", "drain = 800 s; retry = 24 s", TREE, FILE, "workload.w.size = uniform(50 MB, 100 MB)")
 
 CHAT = "workload.c.kind = publish; workload.c.interval = 100 ms; workload.c.publications = 1000"
-supplies("several workloads", "drain = 800 s; timeout = -; availability = 320", PULL, FILE, CHAT, DATAGRAMS,
+supplies("several workloads", "drain = 800 s; timeout = 3.201 s; availability = 320", PULL, FILE, CHAT, DATAGRAMS,
          "workload.w.packets = 20")
 supplies("tree-mesh", "window = 310; max-degree = 3", TREE, CHAT, "protocol.kind = tree-mesh")
 supplies("bursts", "availability = 160", PULL, CHAT, "workload.c.burst = 50; workload.c.burst-every = 10 s")

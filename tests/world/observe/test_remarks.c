@@ -164,7 +164,7 @@ static void a_repair_has_no_time_or_no_reason(void)
         check_remarks(&rows[i]);
 }
 
-#define PLUMTREE OVERLAY("complete", 4) PROTOCOL("plumtree")
+#define PLUMTREE OVERLAY("complete", 4) PROTOCOL("plumtree") "first-flood = off; "
 #define IDLE "[protocol]; over = connection" WORK "publications = 2; interval = 5 s; size = "
 
 static void publications_are_not_typical(void)

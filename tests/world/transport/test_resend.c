@@ -158,7 +158,8 @@ static void the_header_can_need_a_segment(void)
     double bytes[2];
     for (int i = 0; i < 2; i++) {
         g_autofree char *workload = g_strdup_printf("start = 5 s\npublications = 1\nsize = %d B", 1408 + i);
-        g_autoptr(RunResult) result = run("latency = 20 ms\nheader = 40 B", "hyparview\nnodes = 2", "flood", workload);
+        g_autoptr(RunResult) result =
+            run("latency = 20 ms\nheader = 40 B", "hyparview\nnodes = 2", "flood\nover = connection", workload);
         bytes[i] = metric_row(result, "bytes_per_byte")->numerator;
     }
     g_assert_cmpfloat(bytes[1] - bytes[0], ==, 1 + 80);
