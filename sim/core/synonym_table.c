@@ -33,8 +33,10 @@ const KindSynonyms kind_synonyms[] = {
     { "overlay", "shortest-path-tree", NULL, "spt spanning-tree dijkstra" },
     { "overlay", "shortest-path-tree", "lowest latency from the root", "tree" },
     { "overlay", "star", NULL, "hub" },
+    { "overlay", "two-tier", NULL, "2-tier super-peer superpeer supernode ultrapeer relays backbone core-edge" },
     { "overlay", "watts-strogatz", NULL, "small-world ws" },
 
+    { "protocol", "broker", NULL, "brokers message-broker mqtt nats kafka redis" },
     { "protocol", "bucket-broadcast", NULL, "kadcast kademlia" },
     { "protocol", "flood", NULL, "flooding broadcast mesh floodsub push eager-push" },
     { "protocol", "flood", NULL, "probabilistic probabilistic-flood probabilistic-flooding" },
@@ -155,6 +157,7 @@ const KeySynonyms key_synonyms[] = {
     { "protocol", "mesh-pull", "requests", "pipeline parallel outstanding" },
     { "protocol", "tree", "recover",
       "retransmit retransmission retransmissions resend nack arq reliable recovery catch-up resync backfill" },
+    { "protocol", "broker", "retain", "retention persistence durable replay history catch-up recover buffer" },
     { "protocol", "tree", "failback", "switchback revert revertive preempt rebalance return restore" },
     { "protocol", "tree", "prune", "pruning pruned graft" },
     { "protocol", "tree", "relay", "leaf receive-only" },

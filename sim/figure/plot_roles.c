@@ -75,7 +75,7 @@ static bool assign_sets(RoleAssignment *assignment, Role role)
                               "use another metric, or remove 'sets'",
                               *metric);
 
-    plot_omit_empty_set(assignment->samples, assignment->ask, assignment->rules->metric, sets);
+    plot_omit_empty_sets(assignment->samples, assignment->ask, assignment->rules->metric, sets);
 
     /* All variants must still have room. */
     const RoleRules *rules = assignment->rules;
@@ -670,6 +670,8 @@ static void make_cells(const RoleAssignment *assignment)
                                   .y = i % metric_count,
                                   .set = assignment->sets->pdata[i / metric_count] };
                 if (assignment->of_metrics == ROLE_FOLLOWS && cell.y != (guint)own_metric)
+                    continue;
+                if (plot_variant_lacks_set(assignment->samples, cell.variant, cell.set))
                     continue;
 
                 g_autofree char *label = words_of(assignment, ROLE_CURVES, &cell, true);

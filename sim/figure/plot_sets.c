@@ -5,6 +5,7 @@
 
 #include "figure/plot_roles.h"
 #include "report/format/measure.h"
+#include "report/stored/settings.h"
 #include "scenario/quantity.h"
 #include "scenario/sets/sets.h"
 
@@ -18,7 +19,7 @@ GPtrArray *plot_sets_of(const Samples *samples)
         if (!suffix || !g_str_has_suffix(suffix, "]"))
             continue;
         suffix = g_intern_string(suffix);
-        if (!g_ptr_array_find(sets, suffix, NULL))
+        if (!g_ptr_array_find(sets, suffix, NULL) && !settings_hide_tier(samples, suffix))
             g_ptr_array_add(sets, (gpointer)suffix);
     }
     return sets;
@@ -63,11 +64,21 @@ static bool set_has_values(const Samples *samples, const PlotAsk *ask, const cha
     return !*names;
 }
 
-void plot_omit_empty_set(const Samples *samples, const PlotAsk *ask, const char *metric, GPtrArray *sets)
+void plot_omit_empty_sets(const Samples *samples, const PlotAsk *ask, const char *metric, GPtrArray *sets)
 {
-    const char *others = g_intern_string(SET SET_OTHERS "]");
-    if (sets->len > 1 && !set_has_values(samples, ask, metric, others))
-        g_ptr_array_remove(sets, (gpointer)others);
+    for (guint i = sets->len; i-- > 0 && sets->len > 1;)
+        if (!set_has_values(samples, ask, metric, sets->pdata[i]))
+            g_ptr_array_remove_index(sets, i);
+}
+
+/* Every set with a node has a load. */
+bool plot_variant_lacks_set(const Samples *samples, guint variant, const char *set)
+{
+    const char *load = plot_cell_name(&(PlotCell){ .set = set }, "load_mean");
+    for (guint point = 0; point < samples->points->len; point++)
+        if (samples_named(samples, variant, point, load).count)
+            return false;
+    return *set && samples_has_value(samples, load);
 }
 
 typedef struct {

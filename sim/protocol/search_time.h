@@ -10,6 +10,6 @@ typedef struct {
     const void *data;
 } CandidateFilter;
 
-/* For a node of the protocol `tree` that is up, and has repair.  Returns about how long it needs to ask all candidates
+/* For a node that is up, and runs `broker`, or `tree` with repair.  Returns about how long it needs to ask all candidates
  * for a parent once, ns; 0 if it is no orphan, or if the filter accepts none of them. */
 double tree_search_time(Node *self, const CandidateFilter *filter);

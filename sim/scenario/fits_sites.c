@@ -187,7 +187,8 @@ static void check_random_sets(const Scenario *scenario, const Keys *keys)
         const NodeSet *set = &scenario->sets->list[layout->sets[site]];
         NodesKind kind = set->members.kind;
         sections += set->size > 0;
-        if (set->size && !set->heaviest && (kind == NODES_SHARE || kind == NODES_COUNT || kind == NODES_RANDOM))
+        if (set->size && !set->heaviest && !set->tier &&
+            (kind == NODES_SHARE || kind == NODES_COUNT || kind == NODES_RANDOM))
             drawn = set->name;
     }
 

@@ -10,7 +10,7 @@ static const struct { const char *kind, *keys; } kinds[] = {
     { "minimum-spanning-tree", "" }, { "multi-tree", "trees=2 arity=3" }, { "random-regular", "degree=3" },
     { "random-tree", "" }, { "ring", "" }, { "shortest-path-tree", "" }, { "star", "" },
     { "torus", "width=8 height=8" }, { "upload-tree", "" }, { "watts-strogatz", "degree=4 rewiring=0.2" },
-    { "k-out", "degree=3 nearest=1" },
+    { "k-out", "degree=3 nearest=1" }, { "two-tier", "core=8 uplinks=2" },
 };
 
 static Topology *made_any(size_t i, uint64_t seed)
@@ -45,7 +45,7 @@ static void every_generated_kind_is_tested_here(void)
 static void the_seed_determines_the_overlay(void)
 {
     static const char *const drawn_kinds[] = { "barabasi-albert", "erdos-renyi", "geometric", "random-regular",
-                                               "k-out", "random-tree", "watts-strogatz", NULL };
+                                               "k-out", "random-tree", "two-tier", "watts-strogatz", NULL };
     for (size_t i = 0; i < G_N_ELEMENTS(kinds); i++) {
         g_test_message("%s", kinds[i].kind);
         g_autoptr(Topology) a = made_any(i, 7), b = made_any(i, 7), c = made_any(i, 8);

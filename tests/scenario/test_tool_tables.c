@@ -12,7 +12,7 @@
 
 /* The protocols that `banyan choose` does not search. */
 static const char *const without_family[] = {
-    "lookup", "managed-flood", "memberlist", "reverse-path", "rumour", NULL,
+    "broker", "lookup", "managed-flood", "memberlist", "reverse-path", "rumour", NULL,
 };
 
 /* Fails the test and returns NULL if there is no such kind. */

@@ -15,7 +15,7 @@ static bool find(Node *self, uint32_t publication, Piece *piece)
 
 static bool offers(Node *self, const Piece *piece)
 {
-    return may_travel(node_config(self), piece->hops) && !is_too_old(self, piece->publication);
+    return may_travel(self, node_config(self), piece->hops) && !is_too_old(self, piece->publication);
 }
 
 static bool may_draw(Node *self, const Node *neighbor)

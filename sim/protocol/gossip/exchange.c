@@ -22,7 +22,7 @@ typedef struct {
 
 static bool would_send(Node *self, const Piece *piece)
 {
-    return may_travel(node_config(self), piece->hops) && in_this_round(self, piece);
+    return may_travel(self, node_config(self), piece->hops) && in_this_round(self, piece);
 }
 
 Message digest_new(Node *self)
@@ -34,7 +34,7 @@ Message digest_new(Node *self)
         list[i] = window->pieces[i].publication;
 
     const GossipConfig *config = node_config(self);
-    bool may_withhold = config->hop_limit != PARAM_NO_COUNT || config->clock == CLOCK_SYNCHRONOUS;
+    bool may_withhold = config->hop_limit != PARAM_NO_COUNT || config->clock == CLOCK_SYNCHRONOUS || node_is_client(self);
     for (uint32_t i = 0; may_withhold && i < window->count; i++)
         if (!would_send(self, &window->pieces[i]))
             list[window->count + withheld++] = list[i];

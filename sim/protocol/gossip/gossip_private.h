@@ -59,9 +59,9 @@ static inline bool is_limited(const GossipConfig *config)
 }
 
 /* True if this node may pass on a publication that it got after so many hops. */
-static inline bool may_travel(const GossipConfig *config, uint16_t hops)
+static inline bool may_travel(const Node *self, const GossipConfig *config, uint16_t hops)
 {
-    return hops < config->hop_limit;
+    return hops < config->hop_limit && (hops == 0 || !node_is_client(self));
 }
 
 /* With `round-bytes`, Piece.rounds counts the copies sent. */

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Leaves: nodes with `relay = no`.  They send no publications but their own.
+/* Leaves: nodes with `relay = no`, and the clients of `two-tier`.  They send no publications but their own.
  *
  * On a mesh, the spanning trees avoid them.  During repair they have no room for children, and all nodes search for
  * room as they do with `max-degree = upload` (tree_room.c). */
@@ -7,16 +7,21 @@
 #include "core/name_list.h"
 #include "protocol/tree/tree.h"
 
+void tree_graph_open(Graph *copy, const Topology *overlay, NodeId node, bool is_open)
+{
+    for (uint32_t i = copy->first[node]; i < copy->first[node + 1]; i++) {
+        bool leads_on = is_open && !(overlay->against && overlay->against[i]);
+        copy->links[i].to = leads_on ? overlay->graph->links[i].to : node;
+    }
+}
+
 Graph *tree_graph_without_transit(const Topology *overlay, const bool *is_leaf, bool unit_latency)
 {
     Graph *copy = graph_copy(overlay->graph);
     for (NodeId v = 0; v < copy->nodes; v++)
-        for (uint32_t i = copy->first[v]; i < copy->first[v + 1]; i++) {
-            if ((is_leaf && is_leaf[v]) || (overlay->against && overlay->against[i]))
-                copy->links[i].to = v;
-            if (unit_latency)
-                graph_set_latency(copy, i, 1);
-        }
+        tree_graph_open(copy, overlay, v, !(is_leaf && is_leaf[v]));
+    for (uint32_t i = 0; unit_latency && i < copy->first[copy->nodes]; i++)
+        graph_set_latency(copy, i, 1);
     return copy;
 }
 
@@ -33,7 +38,7 @@ static NodeId leaf_above(const TreeShared *shared, const Topology *overlay, uint
     const Graph *graph = overlay->graph;
     const NodeId *parents = shared->parents[tree];
     if (parents[node] != NODE_NONE)
-        return shared->is_leaf[parents[node]] ? parents[node] : NODE_NONE;
+        return shared->is_leaf[parents[node]] && parents[node] != shared->roots[tree] ? parents[node] : NODE_NONE;
     if (node == shared->roots[tree] || !shared->by_source || !graph)
         return NODE_NONE;
 
@@ -49,9 +54,9 @@ bool tree_leaves_check(const TreeConfig *config, const TreeShared *shared, const
 {
     for (uint32_t tree = 0; tree < shared->trees; tree++) {
         g_autofree char *root = node_text(scope, shared->roots[tree]);
-        if (shared->is_leaf[shared->roots[tree]])
-            return error_set(error, SIM_ERROR_TOPOLOGY, "%s has relay = no, but is the root of %s; let it relay", root,
-                             shared->by_source ? "the tree for its own publications" : "the tree");
+        if (shared->is_leaf[shared->roots[tree]] && !shared->by_source)
+            return error_set(error, SIM_ERROR_TOPOLOGY, "%s has relay = no, but is the root of the tree; let it relay",
+                             root);
 
         for (NodeId v = 0; config->join == TREE_JOIN_GIVEN && v < scope->overlay->nodes; v++) {
             NodeId above = leaf_above(shared, scope->overlay, tree, v);

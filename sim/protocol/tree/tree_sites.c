@@ -34,9 +34,9 @@ static NodeId child_in_site(const Node *self, const TreeView *view, uint32_t sit
 
 NodeId tree_sites_branch(Node *self, uint32_t tree, NodeId seeker)
 {
-    const NodeId *parents = ((const TreeShared *)node_shared(self))->parents[tree];
+    NodeId *const *parents = ((const TreeShared *)node_shared(self))->parents;
     NodeId found = NODE_NONE;
-    for (NodeId v = seeker; found == NODE_NONE && v != NODE_NONE && tree_is_remote(self, v); v = parents[v])
+    for (NodeId v = seeker; found == NODE_NONE && v != NODE_NONE && tree_is_remote(self, v); v = parents[tree][v])
         found = child_in_site(self, tree_view(self, tree), node_site_of(self, v), seeker, 0);
     return found;
 }

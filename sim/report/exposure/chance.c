@@ -23,6 +23,8 @@ typedef struct {
 static const KeyChance harmless_draws[] = {
     { "network", "access", CHANCE_PATHS },
     { "network", "jitter", CHANCE_JITTER },
+    { "overlay", "core", CHANCE_LAYOUT },
+    { "protocol", "brokers", CHANCE_LAYOUT },
     { "workload", "source", CHANCE_LAYOUT },
     { "workload", "interval", CHANCE_PATHS },
     { "workload", "size", CHANCE_PATHS },

@@ -15,6 +15,7 @@
 #include "scenario/layers.h"
 #include "scenario/look.h"
 #include "scenario/own/own.h"
+#include "scenario/sets/tiers.h"
 
 typedef struct StoredSettings {
     Layers *layers;        /* has one more variant than the file: an empty one, for names that the file lacks */
@@ -298,6 +299,19 @@ GPtrArray *settings_sections(const Ini *settings, const char *kind)
             g_ptr_array_add(found, settings->sections->pdata[i]);
 
     return found;
+}
+
+bool settings_hide_tier(const Samples *samples, const char *metric)
+{
+    static const char prefix[] = "[nodes.";
+    const char *suffix = strstr(metric, prefix);
+    if (!suffix)
+        return false;
+
+    g_autofree char *name = g_strndup(suffix + strlen(prefix), strcspn(suffix + strlen(prefix), "]"));
+    g_autofree char *kinds = tier_kinds_text(name);
+    const Ini *settings = kinds ? settings_shared(samples, NULL) : NULL;
+    return settings && ini_has_kind(settings, "nodes") && !ini_section(settings, section_kind("nodes"), name);
 }
 
 char **settings_titles(const Ini *settings)

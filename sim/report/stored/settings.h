@@ -36,6 +36,10 @@ bool samples_have_sockets(const Samples *samples);   /* some row has `run-on = s
 /* The sections (const Section *) of one kind, such as "failure".  Free the array. */
 GPtrArray *settings_sections(const Ini *settings, const char *kind);
 
+/* True if a metric or its suffix is of a tier (scenario/sets/tiers.h) that has no section, while other sets have one.
+ * Lists of all sets then leave it out. */
+bool settings_hide_tier(const Samples *samples, const char *metric);
+
 /* The titles of all sections.  Free them with g_strfreev(). */
 char **settings_titles(const Ini *settings);
 

@@ -177,7 +177,9 @@ static guint add_part_columns(TableBuilder *builder, const char *metric, const c
     guint count = 0;
     for (guint m = 0; m < builder->samples->metrics->len; m++) {
         const char *name = samples_metric(builder->samples, m);
-        if (!g_str_has_prefix(name, prefix) || !samples_has_value(builder->samples, name) || count++ >= MAX_PARTS)
+        if (!g_str_has_prefix(name, prefix) || settings_hide_tier(builder->samples, name))
+            continue;
+        if (!samples_has_value(builder->samples, name) || count++ >= MAX_PARTS)
             continue;
 
         g_autofree char *part = g_strndup(name + strlen(prefix), strcspn(name + strlen(prefix), "]"));

@@ -79,6 +79,8 @@ static double number_of(Setting setting)
     case PARAM_SIZE_LAW:
     case PARAM_BANDWIDTH_LAW:
         return ((const Distribution *)field)->kind == LAW_CONSTANT ? ((const Distribution *)field)->a : NAN;
+    case PARAM_MEMBERS:
+        return ((const Nodes *)field)->kind == NODES_COUNT ? ((const Nodes *)field)->count * 1.0 : NAN;
     default:
         return NAN;
     }

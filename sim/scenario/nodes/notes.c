@@ -138,7 +138,7 @@ void fits_selectors(const Making *making)
     for (uint32_t s = 0; scenario->sets && s < scenario->sets->count; s++) {
         const NodeSet *set = &scenario->sets->list[s];
         check_match(making, "nodes", set->name, match_of_set(scenario, set));
-        if (!set->heaviest)
+        if (!set->heaviest && !set->tier)
             note_small_count(making, "nodes", set->name, &set->members);
     }
 

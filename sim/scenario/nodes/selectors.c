@@ -203,6 +203,9 @@ static void add_sections(GPtrArray *lines, const Scenario *scenario, const Ini *
 {
     for (uint32_t s = 0; scenario->sets && s < scenario->sets->count; s++) {
         const NodeSet *set = &scenario->sets->list[s];
+        if (set->tier)
+            continue;
+
         char *text = set->is_divided ? parts_text(scenario->sets, set) : match_of_set(scenario, set).text;
         if (!text)
             text = nodes_text(scenario, &set->members, set->heaviest ? "heaviest" : "random");

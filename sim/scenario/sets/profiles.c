@@ -71,7 +71,7 @@ static uint64_t givers_find(const Making *making, const Protocol *protocol)
     const NodeSets *sets = making->scenario->sets;
     uint64_t all = 0;
     for (uint32_t s = 0; s < sets->count; s++) {
-        const Keys *keys = section_of(making, s)->keys;
+        const Keys *keys = section_of(making, s) ? section_of(making, s)->keys : making->none;
         for (unsigned i = 0; keys_name(keys, i); i++) {
             const Param *param = key_accepted(protocol, keys, keys_name(keys, i));
             if (!param || !value_check(making, protocol, param, keys, keys_name(keys, i)))

@@ -13,6 +13,7 @@
 #include "scenario/nodes/make.h"
 #include "scenario/nodes/places.h"
 #include "scenario/sets/sets_private.h"
+#include "scenario/sets/tiers.h"
 
 #define FORMS "use a share, a number, a range, all, heaviest(10 %%), place(NAME), where(COLUMN = VALUE) or each(sites)"
 
@@ -91,6 +92,11 @@ bool node_set_exists(const NodeSets *sets, const char *name)
 
 char *node_set_hint(const NodeSets *sets, const char *name)
 {
+    g_autofree char *kinds = tier_kinds_text(name);
+    if (kinds)
+        return g_strdup_printf(", which exists only with %s; name it only in such variants, or add a section "
+                               "[nodes %s] with 'members'",
+                               kinds, name);
     if (!sets)
         return g_strdup("; add a section [nodes NAME]");
 
@@ -231,7 +237,7 @@ static void members_read(const Making *making, NodeSet *set, const Keys *keys)
         params_fill((const Param[]){ nodes_params[0], PARAM_END }, keys, set);
 }
 
-void making_set(Making *making, const Section *section)
+NodeSet *node_set_add(Making *making, const Keys *keys, const char *name)
 {
     NodeSets *sets = making->scenario->sets;
     if (!sets) {
@@ -241,10 +247,21 @@ void making_set(Making *making, const Section *section)
 
     if (sets->count == SETS_MOST) {
         if (!sets->too_many)
-            keys_fault(section->keys, NULL, "more than %d sets of nodes; use fewer", SETS_MOST);
+            keys_fault(keys, NULL, "more than %d sets of nodes; use fewer", SETS_MOST);
         sets->too_many = true;
-        return;
+        return NULL;
     }
+
+    sets->list[sets->count].name = name;
+    return &sets->list[sets->count++];
+}
+
+void making_set(Making *making, const Section *section)
+{
+    NodeSet *set = node_set_add(making, section->keys, section->name);
+    if (!set)
+        return;
+
     if (strcmp(section->name, SET_OTHERS) == 0)
         keys_fault(section->keys, NULL,
                    "'" SET_OTHERS "' is reserved for the nodes in no set; use another name, or "
@@ -252,9 +269,10 @@ void making_set(Making *making, const Section *section)
     if (strchr(section->name, '.'))
         keys_fault(section->keys, NULL, "the name has a dot, which separates the parts of keys; use a hyphen");
 
-    NodeSet *set = &sets->list[sets->count++];
-    set->name = section->name;
-    members_read(making, set, section->keys);
+    if (!keys_given(section->keys, "members"))
+        set->tier = making_tier_named(making, section->name);
+    if (!set->tier)
+        members_read(making, set, section->keys);
     params_fill(nodes_params + 1, section->keys, set); /* all keys except `members` */
     set_link_fill(set, section->keys);
 }
@@ -285,7 +303,8 @@ void fits_sets(Making *making)
         return;
 
     for (NodeSet *set = sets->list; nodes && set < sets->list + sets->count; set++) {
-        members_check(set, making_keys(making, "nodes", set->name), nodes);
+        if (!set->tier)
+            members_check(set, making_keys(making, "nodes", set->name), nodes);
         set->size = node_set_size(set, nodes);
     }
     profiles_make(making);
@@ -301,8 +320,11 @@ uint32_t making_set_size(const Making *making, const char *name)
     if ((uint32_t)index != sets->count)
         return node_set_size(node_set_named(sets, name), total);
 
-    uint32_t first = node_set_size(sets->list, total);
-    return sets->count == 1 && first != SET_SIZE_UNKNOWN ? total - first : SET_SIZE_UNKNOWN;
+    uint32_t written = 0, size = total;
+    for (const NodeSet *set = sets->list; set < sets->list + sets->count; set++)
+        if (!set->tier && !written++)
+            size = node_set_size(set, total);
+    return written <= 1 && size != SET_SIZE_UNKNOWN ? total - size : SET_SIZE_UNKNOWN;
 }
 
 double making_set_share(const Making *making, const char *name)

@@ -9,11 +9,14 @@
 
 enum { SETS_MOST = 63 };    /* a run needs one more bit, for the nodes in no set */
 enum { PARTS_MOST = 1000 };
-#define SET_OTHERS "others" /* the name of the nodes in no set */
+#define SET_OTHERS "others" /* the name of the nodes in no set, apart from the tiers */
 #define SET_SIZE_UNKNOWN UINT32_MAX
+
+typedef enum { TIER_NONE, TIER_CORE, TIER_CLIENTS } Tier;
 
 typedef struct {
     const char *name;
+    Tier tier;               /* TIER_NONE: a section selects the members; otherwise see tiers.h */
     Nodes members;
     uint32_t size;           /* the result of node_set_size() for all nodes of the scenario */
     int spare;               /* 1: a random draw takes the sources last */

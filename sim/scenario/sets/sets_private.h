@@ -7,6 +7,9 @@
 /* Returns the part of `key` after "SECTION.", such as "fanout" in "protocol.fanout"; NULL if it begins otherwise. */
 const char *key_of_section(const char *key, const char *section);
 
+/* Appends a set without members.  If there are too many, reports this in `keys`, and returns NULL. */
+NodeSet *node_set_add(Making *making, const Keys *keys, const char *name);
+
 /* Reads the section's keys network.KEY into set->network, and reports those that must be equal at all nodes. */
 void set_link_fill(NodeSet *set, const Keys *keys);
 

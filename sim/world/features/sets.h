@@ -2,7 +2,7 @@
 /* The sets of nodes of one run ([nodes NAME]): their members, and what each node gets from its sets.
  *
  * The sets are numbered in the order of the file, with the parts of each(…) in place of their section.  The last one is
- * `others`, with the nodes that are in no section. */
+ * `others`, with the nodes that are in no section.  The sets of the tiers (tiers.h) take no node from it. */
 #pragma once
 #include "scenario/sets/sets.h"
 #include "world/transport/processor.h"
@@ -96,6 +96,12 @@ bool sets_draw(World *world, GError **error);
 /* Returns Cohort.sections for each node; NULL without sets.  Free it.  Sets of places are empty as long as the
  * nodes have no places. */
 uint64_t *sets_preview(const World *world);
+
+/* Adds the members of a set that is no tier to a bit set, also before sets_draw(). */
+void set_preview(const World *world, const char *name, uint64_t *is_member);
+
+/* Adds the sources of all workloads to a bit set, as far as they do not depend on the tiers. */
+void sources_preview_all(const World *world, uint64_t *is_source);
 
 /* True if the name or the place of a node matches a pattern, or with `names_sites` its site. */
 bool is_at_places(const World *world, char *const *patterns, bool names_sites, NodeId node);

@@ -4,6 +4,7 @@
 #include "scenario/effect/effects.h"
 #include "scenario/groups.h"
 #include "scenario/nodes/places.h"
+#include "scenario/sets/tiers.h"
 #include "scenario/sites.h"
 #include "world/setup/failure_scope.h"
 
@@ -23,6 +24,8 @@ static bool placement_is_drawn(const World *world, const char *const *patterns)
 static bool set_is_drawn(const World *world, const NodeSet *set)
 {
     const Scenario *scenario = world->scenario;
+    if (set->tier)
+        return nodes_are_drawn(world, scenario_core(scenario));
     if (set->places)
         return places_are_drawn(world, (const char *const *)set->places);
     if (set->heaviest)
@@ -49,7 +52,7 @@ static bool named_set_is_drawn(const World *world, const char *name)
     const NodeSets *sets = world->scenario->sets;
     const NodeSet *named = node_set_named(sets, name);
     for (uint32_t s = 0; !named && s < sets->count; s++)
-        if (set_is_drawn(world, &sets->list[s]))
+        if (!sets->list[s].tier && set_is_drawn(world, &sets->list[s]))
             return true;
     return named && set_is_drawn(world, named);
 }

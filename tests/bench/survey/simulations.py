@@ -8,10 +8,11 @@ from features import CHURN, COMPLETE, MESH, RUN, TREE, Feature, multicast
 OVERLAY_OF_PROTOCOL = {
     "bucket-broadcast": "kademlia", "lookup": "chord", "nice": "nice", "reverse-path": "narada", "scribe": "pastry",
     "splitstream": "pastry", "tree": TREE, "tree-mesh": TREE,
-    **dict.fromkeys("gossip memberlist raptorcast rotor rumour turbine unicast".split(), COMPLETE),
+    **dict.fromkeys("broker gossip memberlist raptorcast rotor rumour turbine unicast".split(), COMPLETE),
     **dict.fromkeys("flood gossipsub managed-flood mesh-pull plumtree".split(), MESH),
 }
 TIMERS = {
+    "broker": "brokers=3;retain=10 min",
     "plumtree": "timeout1=1 s;timeout2=500 ms;keep=10 s",
     "splitstream": "heartbeat=10 s;timeout=30 s;suspect-busy=yes",
 }
@@ -20,7 +21,7 @@ DYNAMIC_OVERLAYS = "chord cyclon hyparview kademlia narada nice pastry scamp".sp
 GENERATORS = [
     MESH, TREE, "barabasi-albert;edges=4", "chain", "degree-bounded-tree;degree=4", "erdos-renyi;degree=16", "ring",
     "geometric;degree=24", "k-out;degree=8", "multi-tree;trees=4;arity=4", "minimum-spanning-tree;degree=8",
-    "random-tree", "shortest-path-tree;degree=8", "star", "upload-tree;rate=1Mbit/s",
+    "random-tree", "shortest-path-tree;degree=8", "star", "two-tier;core=20;uplinks=2;attach=nearest", "upload-tree;rate=1Mbit/s",
     "watts-strogatz;degree=8;rewiring=0.1",
 ]
 

@@ -46,6 +46,42 @@ def tree(case):
     case.connections()
 
 
+def core_size(case):
+    return min(case.pick([1, 2, 3, 5]), case.nodes)
+
+
+def broker(case):
+    """Nodes that never return can include all brokers, so none is taken away."""
+    case.overlay = {"kind": "complete"}
+    case.protocol = {"kind": "broker", "brokers": core_size(case)}
+    beat = case.pick([1, 1, 2, 3])
+    case.protocol["heartbeat"] = f"{beat} s"
+    case.vary(case.protocol, timeout=f"{2.5 * beat} s|{5 * beat} s", clock="synchronous", retry="700 ms|2 s")
+    if case.chance(.7):
+        case.protocol["retain"] = "10 min"
+        case.promises.add("catches")
+        case.sees_last = True
+    else:
+        case.has_group = True
+    if case.nodes > 8 and case.chance(.3):
+        case.network["sites"] = 3
+    case.differ(retry="800 ms|3 s", clock="periodic|synchronous")
+    case.connections()
+
+
+def two_tier(case):
+    """A client never relays, so only the core holds what another node has missed."""
+    core = core_size(case)
+    case.overlay = {"kind": "two-tier", "core": core, "uplinks": min(case.pick([1, 2]), core)}
+    case.vary(case.overlay, attach="nearest")
+    case.protocol = case.pick([{"kind": "flood"}, {"kind": "gossip", "mode": "anti-entropy", "fanout": 2},
+                               {"kind": "tree"}])
+    if case.protocol["kind"] == "tree":
+        repair(case, ["none", "grandparent", "neighbor"])
+        case.replaces = False
+    case.connections()
+
+
 def tree_mesh(case):
     case.graph()
     case.protocol = {"kind": "tree-mesh", "backlog": "1 h"}
@@ -249,7 +285,7 @@ def fixed_routes(case):
 # A family that appears several times is drawn more often.
 FAMILIES = [tree] * 8 + [tree_mesh, mesh_pull, gossipsub, hyparview, lookup, scribe, nice] * 2 + [
     plumtree, memberlist, cyclon, scamp, bucket_broadcast, splitstream, narada, pull_gossip, managed_flood,
-    fixed_routes]
+    fixed_routes, broker, broker, two_tier]
 
 # The kinds that no family draws, and why.
 STATIC = "static, so it has no state that could heal"

@@ -131,7 +131,9 @@ bool tree_fetches_from_new_parents(const Scenario *scenario)
 SimTime orphans_patience(World *world)
 {
     enum { PASSES = 2 };
-    if (!tree_fetches_from_new_parents(world->scenario))
+    Subject subject = { .scenario = world->scenario };
+    if (!tree_fetches_from_new_parents(world->scenario) &&
+        !condition_holds(&subject, "protocol.kind = broker and protocol.retain is set"))
         return 0;
 
     g_autoptr(LastingFailures) lasting = lasting_failures_new(world, repair_patience(world));

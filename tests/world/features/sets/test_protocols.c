@@ -46,7 +46,7 @@ static void a_set_of_all_nodes_equals_the_sections(gconstpointer data)
     g_autofree char *in_set = g_strconcat(plain, "[nodes every]\nmembers = 100 %\n", own, link, NULL);
     g_test_message("%s", keys);
     g_autoptr(RunResult) expected = run_text(direct, 0), result = run_text(in_set, 0);
-    g_autofree char *a = result_rows(expected), *b = rows_without_sets(result);
+    g_autofree char *a = rows_without_sets(expected), *b = rows_without_sets(result);
     assert_same_lines(a, b);
 
     guint compared = 0;

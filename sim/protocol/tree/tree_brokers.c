@@ -1,0 +1,365 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The nodes of the protocol `broker`.
+ *
+ * Each broker is a root, whose children are its clients and the other brokers, its peers.  So the tree's heartbeats,
+ * timeouts and requests serve all links.  Only these rules differ:
+ *
+ * - An orphan asks the brokers in the order of their distance.
+ * - A broker forwards what comes from a peer only to its clients, and only to the members of the publication's group.
+ *   So a source numbers the publications of each group separately.
+ * - With each heartbeat, a broker asks the peers that it has lost to take it back.
+ * - Only brokers and sources store publications, and for a time instead of up to a number. */
+#include <stdlib.h>
+
+#include "core/compare.h"
+#include "graph/hubs.h"
+#include "protocol/connection.h"
+#include "protocol/parts/brokers.h"
+#include "protocol/tree/tree.h"
+
+static bool is_broker(Node *self, NodeId node)
+{
+    return !tree_is_leaf(self, node);
+}
+
+/* ---- the choice of a broker ---- */
+
+typedef struct {
+    SimTime round_trip;
+    uint32_t index;
+} Candidate;
+
+static int nearest_first(const void *a, const void *b)
+{
+    const Candidate *x = a, *y = b;
+    if (x->round_trip != y->round_trip)
+        return x->round_trip < y->round_trip ? -1 : 1;
+    return compare_u32(&x->index, &y->index);
+}
+
+/* Returns all brokers: the client's first one, then the others by distance.  The clients of one broker take equally
+ * near ones in turn.  Free the array. */
+static NodeId *candidates_new(Node *self)
+{
+    const BrokerShared *shared = node_shared(self);
+    uint32_t home = shared->home[node_id(self)], turn = shared->turn[node_id(self)];
+    g_autofree Candidate *all = g_new(Candidate, shared->count);
+    for (uint32_t i = 0; i < shared->count; i++)
+        all[i] = (Candidate){ i == home ? -1 : node_round_trip(self, shared->brokers[i]), i };
+    qsort(all, shared->count, sizeof *all, nearest_first);
+
+    NodeId *candidates = g_new(NodeId, shared->count);
+    for (uint32_t first = 0, end = 0; first < shared->count; first = end) {
+        while (end < shared->count && all[end].round_trip == all[first].round_trip)
+            end++;
+        for (uint32_t i = first; i < end; i++)
+            candidates[i] = shared->brokers[all[first + (i - first + turn) % (end - first)].index];
+    }
+    return candidates;
+}
+
+/* The former broker comes first if it is known to be up, and otherwise last. */
+static bool candidate_at(Node *self, uint32_t i, NodeId *node)
+{
+    const BrokerShared *shared = node_shared(self);
+    BrokerState *state = node_state(self);
+    const TreeView *view = tree_view(self, 0);
+    NodeId former = view->path_count ? view->path[0] : NODE_NONE;
+    if (!state->candidates)
+        state->candidates = candidates_new(self);
+
+    *node = NODE_NONE;
+    if (i == (view->parent_answers ? 0 : shared->count + 1))
+        *node = former;
+    else if (i >= 1 && i <= shared->count && state->candidates[i - 1] != former)
+        *node = state->candidates[i - 1];
+    return i <= shared->count + 1;
+}
+
+/* ---- publications ---- */
+
+static bool is_subscriber(Node *self, NodeId node, uint32_t group)
+{
+    return node_group_changes(self, group) ? node_is_subscribed(self, node, group) : node_in_group(self, node, group);
+}
+
+static bool has_expired(Node *self, uint32_t publication)
+{
+    const BrokerConfig *config = node_config(self);
+    return node_now(self) - node_publication(self, publication)->published > config->retain;
+}
+
+static bool may_request(Node *self, NodeId neighbor, uint32_t publication)
+{
+    return !has_expired(self, publication) &&
+           (is_broker(self, neighbor) || is_subscriber(self, neighbor, node_publication(self, publication)->group));
+}
+
+/* Frees the publications that have expired.  Gives up a gap when the backoff of its requests exceeds the retention. */
+static void expire(Node *self)
+{
+    const BrokerConfig *config = node_config(self);
+    TreeView *view = tree_view(self, 0);
+    while (view->kept.count && has_expired(self, held_at(&view->kept, 0)->publication))
+        held_drop(self, &view->kept);
+
+    for (TreeStream *stream = view->streams; stream < view->streams + view->stream_count; stream++)
+        if (stream->tries && stream->due - node_now(self) > config->retain)
+            stream->missing_count = 0;
+}
+
+/* A broker sends to all its peers, because one that has timed out may be back. */
+static void broker_forward(Node *self, NodeId from, Message message)
+{
+    const BrokerShared *shared = node_shared(self);
+    const TreeView *view = tree_view(self, 0);
+    uint32_t group = node_publication(self, message.publication)->group;
+    g_autofree NodeId *receivers = g_new(NodeId, shared->count + view->count);
+    uint32_t count = 0;
+
+    bool is_from_peer = from != NODE_NONE && is_broker(self, from);
+    for (uint32_t i = 0; !is_from_peer && i < shared->count; i++)
+        if (shared->brokers[i] != node_id(self))
+            receivers[count++] = shared->brokers[i];
+
+    for (uint32_t i = 0; i < view->count; i++) {
+        NodeId child = view->children[i].node;
+        if (child != from && !is_broker(self, child) && is_subscriber(self, child, group))
+            receivers[count++] = child;
+    }
+
+    message.kind = tree_kind_of(self, &message);
+    if (count)
+        node_send_each(self, receivers, count, &message);
+}
+
+/* Returns Message.word for a new publication.  Each group has its own stream, which counts as an incarnation. */
+static uint64_t next_word(Node *self, uint32_t group)
+{
+    const TreeState *state = node_state(self);
+    uint32_t group_count;
+    const uint32_t *groups = node_groups(self, &group_count);
+    uint32_t index =
+        (uint32_t)((const uint32_t *)bsearch(&group, groups, group_count, sizeof group, compare_u32) - groups);
+    uint32_t incarnation = (state->incarnation * group_count + index) & TREE_INCARNATION_MASK;
+
+    const TreeStream *stream = tree_stream_find(tree_view(self, 0), node_id(self), incarnation);
+    return (uint64_t)incarnation << TREE_INCARNATION_SHIFT | (uint64_t)(stream ? stream->end : 0) << TREE_NUMBER_SHIFT;
+}
+
+void brokers_publish(Node *self, const Message *publication)
+{
+    TreeView *view = tree_view(self, 0);
+    Message message = *publication;
+    message.kind = TREE_DOWN;
+    message.word = next_word(self, node_publication(self, message.publication)->group);
+    (void)tree_take(self, NODE_NONE, &message);
+    tree_keep(self, &view->kept, &message);
+
+    if (view->is_root)
+        broker_forward(self, NODE_NONE, message);
+    else if (view->parent != NODE_NONE)
+        node_send(self, view->parent, &message);
+}
+
+static void receive_publication(Node *self, NodeId from, Message message)
+{
+    const BrokerState *state = node_state(self);
+    TreeView *view = tree_view(self, 0);
+    if (from == view->parent)
+        view->heard = node_now(self);
+
+    bool is_delivered = node_deliver(self, &message), is_fresh = tree_take(self, from, &message);
+    if (!view->is_root || !(is_delivered || is_fresh))
+        return;
+
+    message.word &= ~(uint64_t)TREE_COPY_FLAG;
+    tree_keep(self, &view->kept, &message);
+
+    /* Most nodes have what a restarted broker fetches.  Its heartbeats tell the others. */
+    bool refills =
+        message.kind == TREE_RECOVERED && node_publication(self, message.publication)->published < state->started;
+    if (!refills)
+        broker_forward(self, from, message);
+}
+
+/* ---- the links between brokers ---- */
+
+static void peers_ask(Node *self)
+{
+    const BrokerShared *shared = node_shared(self);
+    for (uint32_t i = 0; i < shared->count; i++) {
+        NodeId peer = shared->brokers[i];
+        if (peer != node_id(self) && !tree_child(tree_view(self, 0), peer) && !node_is_unused(self, peer))
+            tree_tell(self, peer, TREE_ATTACH, 0);
+    }
+}
+
+static bool has_peer(Node *self)
+{
+    const BrokerShared *shared = node_shared(self);
+    for (uint32_t i = 0; i < shared->count; i++)
+        if (tree_child(tree_view(self, 0), shared->brokers[i]))
+            return true;
+    return false;
+}
+
+/* All peers store the same, so a broker that was alone asks only the first for what it has missed. */
+static void peer_accepts(Node *self, NodeId peer)
+{
+    TreeView *view = tree_view(self, 0);
+    if (tree_child(view, peer))
+        return;
+
+    bool was_alone = !has_peer(self);
+    tree_latest_reset(view, peer, &tree_child_take(self, view, peer)->told);
+    tree_watch_children(self, 0);
+    if (was_alone)
+        tree_ask_rest(self, 0, peer);
+}
+
+static void peer_beats(Node *self, NodeId peer, const Message *heartbeat)
+{
+    TreeChild *child = tree_child(tree_view(self, 0), peer);
+    if (child)
+        child->heard = node_now(self);
+    if (heartbeat->word & TREE_LATEST_FLAG)
+        (void)tree_latest_take(self, peer, heartbeat);
+}
+
+/* ---- events ---- */
+
+void brokers_receive(Node *self, NodeId from, const Message *message)
+{
+    bool is_root = tree_is_root(self, 0);
+    if (message->kind < TREE_HEARTBEAT)
+        receive_publication(self, from, *message);
+    else if (is_root && message->kind == TREE_HEARTBEAT)
+        peer_beats(self, from, message);
+    else if (is_root && message->kind == TREE_ACCEPT)
+        peer_accepts(self, from);
+    else
+        tree_receive_control(self, from, message);
+}
+
+void brokers_timer(Node *self, uint32_t tag)
+{
+    if (tag == TREE_TICK)
+        expire(self);
+    if (tag == TREE_TICK && tree_is_root(self, 0))
+        peers_ask(self);
+    tree_timer(self, tag);
+}
+
+void brokers_connection_broken(Node *self, NodeId other)
+{
+    tree_connection_broken(self, other);
+}
+
+/* ---- the start ---- */
+
+static void children_add(Node *self, const NodeId *nodes, uint32_t count)
+{
+    for (uint32_t i = 0; i < count; i++)
+        if (nodes[i] != node_id(self) && !node_is_unused(self, nodes[i]))
+            tree_child_take(self, tree_view(self, 0), nodes[i])->kept = UINT64_MAX;
+}
+
+static void broker_begin(Node *self, uint32_t index)
+{
+    const BrokerShared *shared = node_shared(self);
+    if (node_now(self) > 0) {
+        peers_ask(self);
+        return;
+    }
+
+    children_add(self, (const NodeId *)(void *)shared->clients[index]->data, shared->clients[index]->len);
+    children_add(self, shared->brokers, shared->count);
+}
+
+static void client_begin(Node *self, NodeId broker)
+{
+    TreeView *view = tree_view(self, 0);
+    view->path = g_memdup2(&broker, sizeof broker);
+    view->path_count = view->path_capacity = 1;
+    view->rooted = true;
+    if (node_now(self) > 0 || node_is_unused(self, broker)) {
+        tree_orphan(self, 0, true);
+        return;
+    }
+
+    view->parent = broker;
+    tree_watch(self, 0);
+}
+
+void brokers_start(Node *self)
+{
+    const BrokerShared *shared = node_shared(self);
+    BrokerState *state = node_state(self);
+    uint32_t home = shared->home[node_id(self)];
+    state->started = node_now(self);
+    tree_state_begin(self);
+    tree_view_reset(self, 0, shared->brokers[home]);
+
+    if (tree_is_root(self, 0))
+        broker_begin(self, home);
+    else
+        client_begin(self, shared->brokers[home]);
+    tree_heartbeats_start(self);
+}
+
+void brokers_stop(Node *self)
+{
+    g_free(((BrokerState *)node_state(self))->candidates);
+    tree_with_repair.stop(self);
+}
+
+static SimTime latency_in(const void *scope, NodeId from, NodeId to)
+{
+    return scope_latency(scope, from, to);
+}
+
+bool brokers_prepare(const void *config, const ProtocolScope *scope, void *data, GError **error)
+{
+    static const TreeRules rules = { candidate_at, may_request };
+    BrokerShared *shared = data;
+    uint32_t nodes = scope->overlay->nodes;
+    shared->tree =
+        (TreeShared){ .trees = 1, .rules = &rules, .is_leaf = g_memdup2(scope->is_leaf, nodes * sizeof(bool)) };
+    shared->brokers = g_new(NodeId, nodes);
+    shared->clients = g_new(GArray *, nodes);
+    shared->home = g_new(uint32_t, nodes);
+    shared->turn = g_new0(uint32_t, nodes);
+
+    g_autofree NodeId *order = ties_order(scope->ties, nodes);
+    for (const NodeId *node = order; node < order + nodes; node++) {
+        if (scope->is_leaf && scope->is_leaf[*node])
+            continue;
+        shared->home[*node] = shared->count;
+        shared->clients[shared->count] = g_array_new(FALSE, FALSE, sizeof(NodeId));
+        shared->brokers[shared->count++] = *node;
+    }
+
+    g_autoptr(Hubs) hubs = hubs_new(shared->brokers, shared->count, latency_in, scope);
+    for (const NodeId *node = order; scope->is_leaf && node < order + nodes; node++) {
+        if (!scope->is_leaf[*node])
+            continue;
+        hubs_assign(hubs, *node, 1, &shared->home[*node]);
+        GArray *clients = shared->clients[shared->home[*node]];
+        shared->turn[*node] = clients->len;
+        g_array_append_vals(clients, node, 1);
+    }
+    return true;
+}
+
+void brokers_release(void *data)
+{
+    BrokerShared *shared = data;
+    for (uint32_t i = 0; i < shared->count; i++)
+        g_array_unref(shared->clients[i]);
+    g_free(shared->clients);
+    g_free(shared->brokers);
+    g_free(shared->home);
+    g_free(shared->turn);
+    g_free(shared->tree.is_leaf);
+}

@@ -1,0 +1,158 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The protocol `broker`, against values computed by hand.
+
+Ten nodes are 10 ms apart, and node 0 publishes at 0, 1, ... 9 s.  The brokers are the first nodes that are no source,
+and take the clients in turn:
+
+    broker 1: 0, 6, 9        broker 2: 4, 7        broker 3: 5, 8
+"""
+from by_hand import expect, metrics, scenario
+from lab import check, end, equal, run
+
+THREE = ("[scenario] ties = by-number; settle = 0 s; [overlay] kind = complete; nodes = 10; [record] nodes = yes; "
+         "messages = yes; deliveries = yes; [protocol] kind = broker; brokers = 3; clock = synchronous; over = datagram; ")
+RETAIN = THREE + "retain = 10 min; "
+SIMULATED = "SELECT name, value FROM metric WHERE name NOT IN ('wall_s', 'events_per_s') ORDER BY name"
+
+
+def crash(nodes, at="4.5 s", more=""):
+    return f"[failure f] kind = crash; nodes = {nodes}; at = {at}; {more}; "
+
+
+def rows_of(text, *words):
+    return run(scenario(text), "-j", 1, *words)
+
+
+def received(rows, node):
+    return [number for (number,) in rows("SELECT publication FROM delivery WHERE node = ? ORDER BY 1", node)]
+
+
+def senders(rows, publication):
+    return dict(rows("SELECT node, sender FROM delivery WHERE publication = ?", publication))
+
+
+def routes():
+    rows = rows_of(THREE + "[scenario] duration = 9.5 s")
+    equal(senders(rows, 0), {1: 0, 2: 1, 3: 1, 6: 1, 9: 1, 4: 2, 7: 2, 5: 3, 8: 3}, "ties are spread evenly")
+    equal(dict(rows("SELECT round(latency_ms), count(*) FROM latency GROUP BY 1")), {10: 10, 20: 40, 30: 40},
+          "a publication needs one to three hops")
+    equal(dict(rows("SELECT kind, messages FROM traffic")),
+          {"publication": 10 * 9, "heartbeat": 10 * (7 + 3 * 2), "alive": 10 * 7},
+          "one copy per receiver, and one heartbeat per second in each direction of a link")
+
+    expect("a source that is a broker saves a hop", THREE + "[protocol] brokers = 0..2",
+           latency_mean_ms=(5 * 10 + 4 * 20) / 9, payload_messages=90)
+    expect("all nodes are brokers", THREE + "[protocol] brokers = 10", latency_max_ms=10, payload_messages=90)
+
+    # The sites are 0-2, 3-5 and 6-8, and the nodes of a site have no latency between them.
+    rows = rows_of(THREE + "[overlay] nodes = 9; [network] sites = 3")
+    equal(senders(rows, 0), {1: 0, 2: 1, 3: 1, 6: 1, 4: 3, 5: 3, 7: 6, 8: 6}, "clients take the broker of their site")
+
+
+def moves():
+    # Publication 4 is the last sign of broker 2, at 4.03 s.  The timeout of 3.5 s and one round trip follow.
+    expect("a client moves after the timeout and a round trip", THREE + crash(2), repair_ms=3050, repair_max_ms=3050)
+    expect("without publications, the last heartbeat counts", THREE + "timeout = 2 s; [workload w] publications = 1; "
+           "[scenario] duration = 10 s" + crash(2), repair_ms=4010 + 2000 + 20 - 4500)
+    expect("a second dead broker costs `retry`", THREE + crash("2, 3"), repair_ms=(2 * 3050 + 2 * 4050) / 4)
+
+    rows = rows_of(THREE + "[workload w] publications = 20" + crash(2, more="recover-after = 6 s"))
+    equal(received(rows, 4), [0, 1, 2, 3, 4, *range(8, 20)], "without retention, what comes in between is lost")
+    equal([senders(rows, 19)[client] for client in (4, 7)], [1, 3], "clients spread over the others, and stay there")
+
+    # Client 2 has the round trips 20, 100 and 60 ms to the brokers 1, 3 and 4.
+    rows = rows_of(THREE + "[protocol] brokers = 1, 3, 4; [link 2-3] latency = 50 ms; [link 2-4] latency = 30 ms" +
+                   crash(1))
+    equal([senders(rows, number)[2] for number in (0, 9)], [1, 4], "a client takes the nearest, then the next nearest")
+
+
+def one_broker():
+    """The star's hub is node 0, and node 3 publishes."""
+    common = "[scenario] ties = by-number; [overlay] nodes = 12; [workload w] source = 3; publications = 20; "
+    common += "[record] deliveries = yes; "
+    broker = "[overlay] kind = complete; [protocol] kind = broker; brokers = 0..0; over = datagram; "
+    tree = "[overlay] kind = star; [protocol] kind = tree; over = datagram; "
+    repair = "repair = root; new-root = no; max-degree = 0; "
+    for what, condition, of_tree in [
+            ("", "", ""), (" with uneven latencies", "[network] latency = uniform(5 ms, 80 ms)", ""),
+            (" if a client crashes", crash(5), ""), (" if the hub crashes", crash(0), ""),
+            (" with limited uplinks", "[network] upload = 1 Mbit/s", repair),
+            (" if a client returns", crash(5, more="recover-after = 6 s"), repair),
+            (" if the hub returns", crash(0, more="recover-after = 1 s"), repair)]:
+        found = [rows_of(common + kind + condition)("SELECT publication, node, sender, delivered_s FROM delivery "
+                                                    "ORDER BY 1, 2") for kind in (broker, tree + of_tree)]
+        check(found[0] == found[1] and len(found[0]) >= 5 * 11, "one broker delivers as a tree on a star" + what)
+
+
+def retention():
+    for broker in 1, 2, 3:
+        expect(f"nothing is lost if broker {broker} crashes", RETAIN + crash(broker), delivery_ratio=1)
+
+    # The source moves at 7.53 s, and lists its stream.  Broker 2 requests the rest at 7.54 s, and has it at 7.56 s.
+    rows = rows_of(RETAIN + crash(1))
+    equal(rows("SELECT round(delivered_s, 3) FROM delivery WHERE node = 2 AND publication IN (5, 6, 7)"), [(7.56,)] * 3,
+          "the source resends to its new broker")
+    equal(received(rows_of(THREE + crash(1)), 2), [0, 1, 2, 3, 4, 8, 9], "but only with retention")
+
+    # Broker 1 needs 80 ms per copy, and crashes when only broker 2 has publication 4.  Its source is down too.
+    rows = rows_of(RETAIN + "[nodes slow] members = 1..1; network.upload = 100 kbit/s" + crash("0, 1", "4.13 s"))
+    equal([received(rows, node) for node in range(2, 10)], [[0, 1, 2, 3, 4]] * 8, "brokers fetch from each other")
+
+    expect("nothing is lost with 20 % loss", RETAIN + "[network] loss = 20 %; [scenario] replications = 5; drain = 200 s"
+           + crash(1), delivery_ratio_stayed=1)
+
+    as_broker = RETAIN + "[protocol] brokers = 0..2"
+    expect("a source that is a broker takes the rest of the stream with it", as_broker + crash(0), delivery_ratio=.5)
+    expect("but survives another broker", as_broker + crash(1), delivery_ratio_stayed=1)
+
+    # The six other clients and three brokers get five publications, and the clients miss five.
+    for text in THREE, RETAIN:
+        expect("all brokers are down", text + crash("nodes(brokers)"), delivery_ratio=5 * 9 / (5 * 9 + 5 * 6))
+    expect("the source refills brokers that all return empty",
+           RETAIN + crash("nodes(brokers)", more="recover-after = 30 s"), delivery_ratio=1, delivery_ratio_all=1)
+
+
+def returning_clients():
+    for state in "yes", "no":
+        away = crash(5, "2.5 s", f"recover-after = 6 s; keep-state = {state}")
+        rows = rows_of(RETAIN + away)
+        equal(rows("SELECT DISTINCT round(delivered_s, 3) FROM delivery WHERE node = 5 AND publication BETWEEN 3 AND 8"),
+              [(8.54,)], f"a client fills its gaps two round trips after its restart, with keep-state = {state}")
+        equal(received(rows, 5), list(range(10)), "all of them")
+
+        # Its request arrives at 8.53 s.
+        equal(received(rows_of(THREE + "retain = 3 s" + away), 5), [0, 1, 2, 6, 7, 8, 9], "or those that are retained")
+        equal(received(rows_of(THREE + away), 5), [0, 1, 2, 9], "and none without retention")
+
+    requests = [metrics(THREE + f"retain = 3 s; [scenario] duration = {duration} s" +
+                        crash(5, "2.5 s", "recover-after = 6 s; keep-state = yes"))["requests"] for duration in (60, 600)]
+    equal(requests[0], requests[1], "a client gives up what has expired")
+
+    expect("a broker that returns fetches each publication once, and does not pass it on",
+           RETAIN + "[workload w] publications = 5; [scenario] duration = 30 s" +
+           crash(2, "6.5 s", "recover-after = 1 s"), payload_messages=5 * 9 + 5)
+
+
+def groups():
+    two = ("[group a] members = 4..5; [group b] members = 6..7; [workload w] group = a; "
+           "[workload v] kind = publish; group = b; publications = 10; interval = 1 s; ")
+    for text in THREE, RETAIN:
+        expect("only brokers and members get a publication", text + two, payload_messages=20 * (3 + 2), requests=0,
+               delivery_ratio=1)
+
+    rows = rows_of(RETAIN + two + crash(5, "2.5 s", "recover-after = 6 s"))
+    equal(received(rows, 5), list(range(10)), "a returning member fetches its group's publications")
+    equal(rows("SELECT count(*) FROM arrival WHERE node > 3"), [(0,)], "and no others")
+
+
+def threads():
+    text = (RETAIN + "[scenario] ties = random; [overlay] nodes = 300; [protocol] clock = periodic; [network] "
+            "latency = uniform(5 ms, 50 ms); loss = 1 %; [failure c] kind = churn; session = exponential(30 s); "
+            "downtime = 3 s" + crash("nodes(brokers)", more="count = 1"))
+    found = [rows_of(text, "--threads", count)(SIMULATED) for count in (1, 2)]
+    equal(found[0], found[1], "two threads give the same results")
+
+
+for part in routes, moves, one_broker, retention, returning_clients, groups, threads:
+    part()
+end()
