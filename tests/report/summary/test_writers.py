@@ -90,9 +90,10 @@ def check_command(*command):
     assert rows, markdown
     assert_same_rows(rows, numbers_of(reader.terminal_rows(screen)))
     assert_same_rows(rows, reader.latex_rows(latex))
-    is_brief = "--all" not in command
-    assert_has_texts(re.sub(r"^ *- .*\n", "", markdown, flags=re.M) if is_brief else markdown, screen)
-    assert_has_texts(markdown, reader.latex_text(latex))
+    without_setup = re.sub(r"^ *- .*\n", "", markdown, flags=re.M)
+    has_only_tables = command[0] == "compare" and "--details" not in command
+    assert_has_texts(markdown if "--all" in command else without_setup, screen)
+    assert_has_texts(without_setup if has_only_tables else markdown, reader.latex_text(latex))
 
     marks = set(str(rows)) & set("*#!>")
     in_markdown = reader.explained_marks("\n".join(reader.markdown_paragraphs(markdown)))
