@@ -1,83 +1,127 @@
-#!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Runs are kept after an edit of a [metric], and of a plug-in that their row does not use."""
-import shutil
+"""No command deletes results without --fresh, --fresh deletes only those of its own file, and earlier/ has no twins."""
+import fcntl
+import os
+import subprocess
+import time
+from pathlib import Path
 
-from lab import banyan, check, end, equal, query, write
+from lab import BANYAN, banyan, check, end, equal, query, text, write
+from stored import STAR, alter, each_in_its_directory, ends, run
 
-STUDY = """[scenario]
-replications = 2
-[network]
-latency = 20 ms
-[overlay]
-kind = random-regular
-degree = 4
-nodes = 30
-[workload news]
-kind = publish
-[nodes half]
-members = 50 %
-[variant flood]
-protocol.kind = flood
-[variant gossip]
-protocol.kind = gossip
-"""
-COST = "[metric cost]\nof = bytes\nper = deliveries\n"
-TWICE = "[metric twice]\nof = cost\nper = messages\n"
-RATE = "[metric rate]\nof = cost\nper = second\n"
+GOAL = "[expect reach]\nmetric = delivery_ratio\nop = ge\nvalue = 90 %\n"
+QUESTION = "[network]\nlatency = 10 ms\n[overlay]\nkind = ring\nnodes = 4\n[workload w]\nkind = publish\n" + GOAL
 
 
-def metrics(directory):
-    return query(directory)("SELECT run, name, value, numerator, denominator FROM metric "
-                            "WHERE name NOT IN ('wall_s', 'events_per_s') ORDER BY 1, 2")
+def copies(directory):
+    return sorted(Path(directory).glob("earlier/[0-9]*"))
 
 
-def update(text, reused, what, *options):
-    """The updated results must be those of new runs."""
-    words = "run", write("study.ini", text), "--format", "none", "-j", 1, *options
-    said = banyan(*words).stderr
-    check(said.startswith(f"note: {reused} runs reused") and "added" not in said, what, said)
-
-    shutil.rmtree("new", ignore_errors=True)
-    banyan(*words, "-o", "new")
-    equal(metrics("results/study"), metrics("new"), "the results equal those of new runs")
-    shutil.rmtree("results/study/earlier")
+def slowest(directory):
+    """The best protocols need one hop."""
+    return query(directory)("SELECT min(value) FROM metric WHERE name = 'latency_max_ms'")[0][0]
 
 
-banyan("run", write("study.ini", STUDY), "-j", 1)
-update(STUDY + COST + TWICE, "4 of 4", "a new [metric] needs no run")
-check(any(row[1] == "twice[nodes.half]" for row in metrics("results/study")), "it has a value, also for a set")
-update(STUDY + COST.replace("bytes", "duplicates") + TWICE, "4 of 4", "nor does a change of one that another uses")
-update(STUDY + COST, "4 of 4", "nor its removal")
-update(STUDY + "metric.cost.of = messages\n" + COST, "2 of 4", "a variant with its own definition is run again")
-update(STUDY + COST + RATE, "0 of 4", "so is a rate, because the time is not stored")
-update(STUDY + COST.replace("bytes", "duplicates") + RATE, "0 of 4", "also after a change of its dividend")
-update(STUDY + COST + "[plot p]\nx = time\ny = cost\n", "0 of 4", "a time series needs runs")
-update(STUDY + COST.replace("bytes", "messages") + "[plot p]\nx = time\ny = cost\n", "0 of 4", "also after a change")
+def choose(path, *words):
+    return banyan("choose", path, "-j", 1, "-o", "r", *words)
 
-# ---- plug-ins
-PLUGIN = '''import banyan
-from {0}_fanout import FANOUT
-class {1}(banyan.Protocol):
-    """Push to a few neighbors."""
-    def publish(self, p):
-        for neighbor in self.neighbors[:FANOUT]:
-            self.send(neighbor, p)
-    def receive(self, sender, p):
-        if self.deliver(p):
-            self.publish(p)
-'''
-for name in "mine", "yours":
-    write(f"{name}.py", PLUGIN.format(name, name.title()))
-    write(f"{name}_fanout.py", "FANOUT = 2\n")
-    STUDY += f"[variant {name}]\nprotocol.kind = {name}\n"
 
-PLUGINS = "--plugin", "mine.py", "--plugin", "yours.py"
-if "built without Python" in banyan("run", write("study.ini", STUDY), "--fresh", "-j", 1, *PLUGINS).stderr:
-    check(True, "plug-ins # SKIP libpython3-dev is not installed")
-else:
-    write("mine.py", PLUGIN.format("mine", "Mine").replace(":FANOUT", ":FANOUT + 1"))
-    update(STUDY, "6 of 8", "an edit of a plug-in repeats only its runs", *PLUGINS)
-    write("yours_fanout.py", "FANOUT = 3 # more\n")
-    update(STUDY, "6 of 8", "so does an edit of a file that it imports", *PLUGINS)
+def earlier_answers():
+    choose(write("q.ini", QUESTION))
+    text("plot", "r")
+    choose("q.ini")
+    check(not copies("r") and Path("r/plots/front.svg").exists(), "the same question moves nothing")
+
+    choose(write("q.ini", QUESTION.replace("10 ms", "50 ms")))
+    equal([slowest(place) for place in [*copies("r"), "r"]], [10, 50], "after an edit, the first answer has moved")
+    check((copies("r")[0] / "plots/front.svg").exists(), "its figure has moved with it")
+
+    done = choose("q.ini", "--set", "scenario.deadline=1ms")
+    equal((done.returncode, [slowest(place) for place in copies("r")], Path("r/results.db").exists()),
+          (3, [10, 50], False), "an answer also moves if no protocol meets the new goal")
+
+
+def answers_of_others():
+    choose(write("q.ini", QUESTION))
+    choose(write("other.ini", QUESTION.replace("10 ms", "50 ms")), "--fresh")
+    equal([slowest(place) for place in copies("r")], [10], "--fresh moves the answer to another question")
+
+    choose("other.ini", "--fresh")
+    equal(len(copies("r")), 1, "and deletes that to its own")
+
+    alter("r", "UPDATE meta SET value = '1.9.0' WHERE key = 'version'")
+    ends(choose("other.ini"), 2, "--update", "the answer of another version is refused")
+    equal((choose("other.ini", "--update").returncode, len(copies("r"))), (0, 2), "--update moves it")
+
+
+def two_files(second):
+    for name, scenario in ("x", STAR), ("y", second):
+        os.mkdir(name)
+        write(f"{name}/s.ini", scenario)
+    text("plot", "x/s.ini", "--metric", "latency_mean_ms")
+
+
+def fresh_and_another_file():
+    two_files(STAR.replace("10 ms", "30 ms"))
+    for _ in range(2):
+        text("run", "y/s.ini", "--fresh")
+    equal([slowest(place) for place in [*copies("results/s"), "results/s"]], [10, 30], "only its own results are gone")
+    check([*copies("results/s")[0].rglob("*.svg")], "the figures of the other file are kept")
+
+
+def a_copy_is_no_owner():
+    two_files(STAR)
+    text("run", "y/s.ini")
+    ends(banyan("run", write("y/s.ini", STAR.replace("10 ms", "30 ms"))), 2, "x/s.ini", "a copy cannot move the results")
+    equal(banyan("run", write("x/s.ini", STAR.replace("10 ms", "20 ms"))).returncode, 0, "their own file can")
+
+
+def a_refusal_moves_nothing():
+    run(STAR, "r")
+    ends(banyan("compare", "s.ini", "-o", "r", "--seed", 2), 2, "nothing to compare", "one row is refused")
+    equal(copies("r"), [], "before the results move")
+
+
+def no_twins():
+    for scenario in [STAR, STAR + GOAL] * 3:
+        text("plot", write("s.ini", scenario), "--metric", "latency_mean_ms")
+    check(len(copies("results/s")) <= 2, "switching a goal keeps each set of figures once", copies("results/s"))
+
+    for _ in range(3):
+        run(STAR, "r")
+        run(STAR, "r", "--only", "default:0:0", "--trace", os.devnull)
+        run(STAR, "r", "--seed", 2)
+    equal(len(copies("r")), 2, "a repeated run makes no further copy")
+
+
+def writers_take_turns():
+    """The test plays a first writer that is half done."""
+    with open(".g.dot.part", "w") as first:
+        fcntl.flock(first, fcntl.LOCK_EX)
+        second = subprocess.Popen([BANYAN, "topology", "chain", "nodes=3", "-o", "g.dot"], stdout=subprocess.DEVNULL)
+        while second.poll() is None and f" {second.pid} " not in Path("/proc/locks").read_text():
+            time.sleep(0.01)
+
+        check(second.poll() is None and os.path.samestat(os.fstat(first.fileno()), os.stat(".g.dot.part")),
+              "the second writer leaves the unfinished file of the first alone")
+        os.rename(".g.dot.part", "g.dot")
+    check(second.wait() == 0 and Path("g.dot").read_text().rstrip().endswith("}"), "and then writes a whole file")
+
+
+def leftovers_and_long_names():
+    run(STAR, "r")
+    write("r/.summary.json.part", "left by a killed command")
+    run(STAR, "r", "--fresh")
+    equal([*Path("r").glob("*.part")], [], "the next command removes an unfinished file")
+
+    name = "a" * 250 + ".html"
+    text("report", "r", "-o", name)
+    check(Path(name).stat().st_size, "a name can have 255 bytes")
+
+    text("bench", "flood", "-n", 20, "-r", 1, "--format", "none", "--edges", write("links.txt", "mine"))
+    equal(Path("links-edited-1.txt").read_text(), "mine", "--edges keeps a file of the user")
+
+
+each_in_its_directory([earlier_answers, answers_of_others, fresh_and_another_file, a_copy_is_no_owner,
+                       a_refusal_moves_nothing, no_twins, writers_take_turns, leftovers_and_long_names], [])
 end()
