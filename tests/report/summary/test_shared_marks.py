@@ -33,7 +33,7 @@ check(len(named) > 1 and all(named), "the stars of node sets name their columns"
 check(all("upper" in name for name in named[0]), "only a small set can lack receivers", named)
 
 document = document_of(RESTARTS, "run", "s.ini", "-o", "out")
-latencies, costs = named_columns(document.partition("**Further")[0], "*")
+latencies, costs = named_columns(document.partition("**Publications that restarted")[0], "*")
 check(all("latency" in name for name in latencies) and all("per" in name for name in costs) and latencies and costs,
       "one star is on latencies, and one on costs", (latencies, costs))
 check(re.search("deadline.*cost .* in time", document), "under a deadline, a note says what the cost is divided by")
