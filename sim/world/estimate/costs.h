@@ -39,7 +39,7 @@ typedef struct {
 const CarrierCost *carrier_cost(int over); /* NULL if no model carries the messages */
 
 /* Returns the time for one control message of a dynamic overlay, ns. */
-double control_cost_ns(const Variant *kind, const RunSize *run);
+double control_cost_ns(const Part *overlay, const RunSize *run);
 
 /* Returns the time for the attacks that rank the nodes by betweenness, in an overlay with these directed links; ns. */
 double ranking_cost_ns(const Scenario *scenario, double links);
