@@ -72,6 +72,9 @@ def multicast(r):
     for name in names:
         if len(names) > 1:
             s["variant " + name] = family(r, name)
+            if s["variant " + name]["overlay.kind"] == "hyparview":  # its defaults differ from those of the other row
+                s["variant " + name] |= {"protocol.over": "connection" if size > 14 else "datagram",
+                                         "network.connection-timeout": "3.5 s"}
         else:
             for path, value in family(r, name).items():
                 put(s, path, value)

@@ -58,6 +58,8 @@ class Multicast:
             f"[workload w]\nkind = publish\ninterval = {INTERVAL_S} s\npublications = {PUBLICATIONS}\n" + choices[kind]
         for name, (overlay, protocol) in zip(("one", "two"), pair):
             self.text += f"[variant {name}]\noverlay.kind = {overlay}\nprotocol.kind = {protocol}\n"
+            if overlay in ("chord", "pastry", "hyparview"):  # their links resend, and those of the other row do not
+                self.text += "protocol.over = datagram\n"
         self.deadline_ns = draw.choice([300, 1000, 3000]) * 10**6
 
     def judge(self, run):

@@ -142,6 +142,8 @@ def draw_rows(rng: random.Random, load: str) -> dict[str, Keys]:
     if load in SMALL_LOADS:
         names[3:] = ["gossip", rng.choice(["pull", "flood", "rumour"])]
     names.append(rng.choice(["plumtree", "plumtree", "scribe", "nice"]))
+    for name in ("plumtree", "scribe", "nice", "gossip"):  # the default, which a partition requires beside static rows
+        every[name]["network.connection-timeout"] = "3.5 s"
     return {name: every[name] for name in names}
 
 

@@ -105,8 +105,11 @@ class Trial:
             with open(path, "w", encoding="utf-8") as file:
                 file.write(text)
 
-            done = subprocess.run([self.banyan, "run", path, "-j", "1", "-o", out, "--format", "none"],
-                                  capture_output=True, text=True, check=False)
+            command = [self.banyan, "run", path, "-j", "1", "-o", out, "--format", "none"]
+            done = subprocess.run(command, capture_output=True, text=True, check=False)
+            if "[protocol] over: missing" in done.stderr:  # small packets under loss, beside HyParView or Pastry
+                done = subprocess.run([*command, "--set", "protocol.over=datagram"], capture_output=True, text=True,
+                                      check=False)
             if done.returncode:
                 print(text + done.stderr, file=sys.stderr)
                 sys.exit(2)

@@ -54,6 +54,8 @@ loss = 2 %
 header = 28 B
 [overlay]
 nodes = {150 if SLOW else 24}
+[protocol]
+over = datagram
 [workload news]
 kind = publish
 start = 2 s
