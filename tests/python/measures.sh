@@ -72,6 +72,14 @@ shows 2 'sockets does not support measures' "sockets refuse measures" ring --set
 mine <<< $'counters = ["huge"]\ndef start(self): self.count("huge", 2**62)'
 huge() { ring | awk -F, '{ for (i = 1; i < NF; i++) if ($i == "huge") print $(i + 1) / 2^62 }'; }
 shows 0 '^11$' "a counter can exceed 64 bits" huge
+mine <<'END'
+counters = ["greetings"]
+def start(self):
+    self.count("greetings")
+    self.after(1, lambda: self.count("greetings", 100))
+END
+greetings() { "$BANYAN" run plain.ini --plugin mine.py --fresh --format csv; }
+shows 0 ',greetings,11,' "of the counts while the nodes settle, those of start() are kept" greetings
 mine <<< $'measures = ["hops"]\ndef start(self): self.measure("hops", 1)'
 shows 2 "'hops_mean', which is built in; .* 'my_hops'" "a measure cannot have an old name" ring
 mine <<< $'measures = ["x"]\ndef start(self): self.measure("x", float("nan"))'

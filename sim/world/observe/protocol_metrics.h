@@ -4,6 +4,9 @@
 #include "protocol/measured.h"
 #include "world/world_private.h"
 
+/* Call it before and after start().  What a plug-in counts there is kept, although the nodes settle. */
+void protocol_metrics_start(World *world, NodeId node, bool has_returned);
+
 void protocol_metrics_warmup(World *world);                 /* the warm-up ends now: sets the counters to 0 */
 void protocol_metrics_report(World *world, Report *report);
 void protocol_metrics_of_set(World *world, uint32_t set, Report *report);      /* for the nodes of one set */
