@@ -34,6 +34,9 @@ static bool call_parse(const char *name, const char *inner, Nodes *out, GError *
 {
     if (strcmp(name, "random") == 0) {
         uint64_t count;
+        if (strchr(inner, ','))
+            return error_set(error, SIM_ERROR_SYNTAX, "random(N) draws from all nodes, and takes no set; write "
+                             "members(GROUP) or nodes(SET) alone: as `source`, these nodes take turns");
         if (!parse_count(inner, &count, error)) return false;
         *out = (Nodes){ .kind = NODES_RANDOM, .count = (uint32_t)MIN(count, NODE_NONE) };
         return true;

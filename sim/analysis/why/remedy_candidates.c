@@ -8,6 +8,7 @@
 #include "scenario/effect/timers.h"
 #include "scenario/groups.h"
 #include "scenario/sets/sets.h"
+#include "workload/publish.h"
 #include "world/why/capacity.h"
 #include "world/why/restoring.h"
 
@@ -288,9 +289,38 @@ static void add_limits(GArray *candidates, const Scenario *scenario, const char 
         }
 }
 
+/* Tries a standby for each workload with one fixed source, or else an earlier takeover. */
+static void add_standbys(GArray *candidates, const Scenario *scenario)
+{
+    enum { FACTOR = 4 };
+    for (guint i = 0; i < scenario->workloads->len; i++) {
+        const Part *workload = scenario->workloads->pdata[i];
+        PublishSchedule schedule;
+        if (!publish_schedule(workload->variant, workload->config, &schedule))
+            continue;
+
+        const Nodes *source = schedule.sources;
+        if (schedule.standby) {
+            g_autofree char *sooner = format_duration(schedule.takeover_after / FACTOR);
+            candidate_add(candidates, NULL, 0, (Edit){ "workload", workload->name, "takeover-after", sooner, false },
+                          "the standby takes over sooner");
+        } else if (source->kind == NODES_LISTED && source->count == 1 &&
+                   source->ranges->first == source->ranges->last) {
+            const char *other = source->ranges->first == 1 ? "0" : "1";
+            candidate_add(candidates, NULL, 0, (Edit){ "workload", workload->name, "standby", other, false },
+                          "another node continues the stream");
+        }
+    }
+}
+
 GArray *remedy_candidates(const Scenario *scenario, const MissColumn *column, const Why *why)
 {
     GArray *candidates = g_array_new(FALSE, FALSE, sizeof(RemedyCandidate));
+    if (column->shares[MISS_SOURCE_DOWN] > 0)
+        add_standbys(candidates, scenario);
+    if (column->shares[MISS_SOURCE_DOWN] > 0.99 * column->missed)
+        return candidates; /* no protocol can deliver what was not sent */
+
     add_capacities(candidates, scenario, column);
 
     /* A longer queue takes a burst, but would only hide an overload. */
