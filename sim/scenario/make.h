@@ -42,6 +42,7 @@ bool parts_first(Parts *parts, const void *one, const void *other);
 typedef struct {
     bool may_settle;            /* DefaultBasis.may_settle */
     SimTime last_failure;       /* DefaultBasis.last_failure */
+    SimTime last_restart;       /* DefaultBasis.last_restart */
     bool wants_connections;     /* transport_wants_connections() of defaults/transport.h */
     const char *requested;      /* Record.requested */
     StoredRow stored;           /* its values replace the defaults and the rules */

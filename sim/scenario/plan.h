@@ -70,6 +70,7 @@ typedef struct {
     const char *unlike;         /* the element of `notes` that says why the variants are hard to compare, or NULL */
     const char *settle_obstacle;        /* why `settle` stays 0 s by default (static text), or NULL */
     SimTime last_failure;       /* DefaultBasis.last_failure */
+    SimTime last_restart;       /* DefaultBasis.last_restart */
     struct StoredValues *stored;        /* NULL unless the plan repeats stored results (defaults/stored.h) */
     GHashTable *known_drains;   /* what drain = auto has chosen in earlier runs (defaults/stored.h); may be NULL */
     Faults *faults;             /* has no errors, but the warnings as data (core/warning.h, core/fault.h) */

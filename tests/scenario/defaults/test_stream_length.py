@@ -21,6 +21,7 @@ kind = publish
 {}
 """
 CRASH = "kind = crash\nnodes = 3\n"
+ROOT = "kind = crash\nnodes = 0\n"
 CUT = "kind = partition\nnodes = 4\n"
 
 
@@ -28,20 +29,33 @@ def chain(failure, workload="", settings=""):
     return write("chain.ini", CHAIN.format(settings, workload, failure))
 
 
-def values(path, metric="publications"):
-    return [value for value, in run(path, "-j", 1)("SELECT value FROM metric WHERE name = ? ORDER BY run", metric)]
+def values(path, *metrics):
+    """Returns the sum of the metrics in each run; by default, the publications that were due."""
+    metrics = metrics or ("publications", "publications_skipped")
+    sql = f"SELECT sum(value) FROM metric WHERE name IN ({', '.join('?' * len(metrics))}) GROUP BY run ORDER BY run"
+    return [value for value, in run(path, "-j", 1)(sql, *metrics)]
 
 
 def length():
-    for wanted, *keys in ((10, CRASH + "at = 9 s"),
+    for wanted, *keys in ((10, CRASH + "at = 0 s"),
+                          (19, CRASH + "at = 9 s"),
                           (20, CRASH + "at = 9.5 s"),
                           (25, CRASH + "at = 15 s"),
                           (40, CUT + "at = 5 s\nuntil = 30 s"),
                           (40, CUT + "at = 5 s\nrecover-after = 25 s"),
-                          (10, CRASH + "at = uniform(15 s, 16 s)"),
+                          (26, CRASH + "at = uniform(15 s, 16 s)"),
+                          (10, CRASH + "at = exponential(15 s)"),
+                          (35, CRASH + "at = 5 s\nrecover-after = 20 s"),
+                          (40, CRASH + "at = 0 s\nrecover-after = uniform(1 s, 30 s)"),
+                          (15, CRASH + "at = 5 s\nrecover-after = off"),
+                          (15, CRASH + "at = 5 s\nrecover-after = 1 h"),
+                          (10, CRASH + "at = 0 s\nrecover-after = 5 s", "rate = 200 /s"),
+                          (45, ROOT + "at = 5 s", "standby = 1\ntakeover-after = 30 s"),
+                          (14, ROOT + "at = 0 s", "standby = 1"),
+                          (15, CRASH + "at = 5 s", "standby = 1\ntakeover-after = 30 s"),
                           (10, CRASH + "at = 15 s", "publications = 10"),
                           (3, CRASH + "at = 15 s", "duration = 3 s"),
-                          (10, CRASH + "at = 15 s", "start = 6 s"),
+                          (10, CRASH + "at = 15 s", "start = 15 s"),
                           (20, CRASH + "at = 15 s", "start = 5 s"),
                           (220, CRASH + "at = 1 s", "rate = 20 /s"),
                           (10, CRASH + "at = 1 s", "interval = 0 s"),
@@ -57,6 +71,8 @@ def length():
 
     equal(values(chain(CRASH + "[sweep]\nfailure.f.at = 1 s, 20 s")), [30, 30], "all sweep points get one stream")
     equal(values(chain(CRASH + "[variant a]\n[variant b]\nfailure.f.at = 20 s")), [30, 30], "so do all variants")
+    equal(values(chain(ROOT + "at = 5 s\n[sweep]\nworkload.w.takeover-after = 1 s, 20 s", "standby = 1")), [35, 35],
+          "and all times of a takeover")
 
     says(2, "duration = 1001 s", "a very long stream must be written", "check", chain(CRASH + "at = 991 s"))
     equal(values(chain(CRASH + "at = 991 s", "duration = 1001 s")), [1001], "the advice works")
