@@ -39,13 +39,6 @@ void socket_items_connect(SocketItems *items, SimTime planned)
 
 void socket_items_begin(SocketItems *items, SimTime planned)
 {
-    /* Nothing is due at the last instant of the run. */
-    if (planned >= items->end) {
-        items->current = (SocketReceipt){ .time = planned };
-        items->left = 0;
-        return;
-    }
-
     items->current.watch = &items->watch;
     items->current.time = planned;
     if (items->timeline)

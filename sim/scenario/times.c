@@ -71,6 +71,7 @@ static void check_warmup(const Making *making, const Part *latest)
 static void resolve_drain(const Making *making)
 {
     Settings *settings = &making->scenario->settings;
+    if (settings->duration >= 0 && stored_ends_abruptly(making->context.stored)) settings->drain = 0;
     if (settings->drain >= 0) return;
 
     if (settings->run_on == RUN_ON_SOCKETS)

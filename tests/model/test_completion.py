@@ -7,7 +7,7 @@ from pathlib import Path
 from lab import HERE, check, end, equal, says, text, write
 from rows import LEADING, cells_of, compared_metrics, run, values
 
-HEAD = "[scenario]\nduration = 20500 ms\n[network]\nlatency = 10 ms\n[overlay]\nnodes = 3\n" \
+HEAD = "[scenario]\nduration = 20500 ms\ndrain = 0 s\n[network]\nlatency = 10 ms\n[overlay]\nnodes = 3\n" \
        "[process a]\nnode = 1\n[process b]\nnode = 2\n"
 CALLS = "[rpc r]\nserver = b\nservice-time = 100 ms\n[rpc-client c]\nprocesses = a\nrpc = r\ncalls = 10\n"
 TRAFFIC = "[producer p]\nprocesses = a\nto = {0}\nstart = 1 s\n[consumer c]\nprocesses = b\nfrom = {1}\n" \

@@ -12,7 +12,8 @@ from setups import AMQP, HOSTS, MANAGER, PIPE, QUEUE, RPC, SOCKETS, failure
 TIMES = "completion_mean_ms", "completion_p50_ms", "completion_p95_ms", "completion_p99_ms"
 OPEN = RPC + "; loop = open"
 NO_LATENCY = "network: latency = 0 ms"
-OVERLOAD = (QUEUE, NO_LATENCY, "scenario: duration = 10 s", "producer p: count = 1000000; arrivals = 8 ms",
+OVERLOAD = (QUEUE, NO_LATENCY, "scenario: duration = 10 s; drain = 0 s",
+            "producer p: count = 1000000; arrivals = 8 ms",
             "consumer c: service-time = 10 ms")
 TWO_CONSUMERS = (*OVERLOAD, "process spare: node = 1", "consumer d: processes = spare; from = q; service-time = 10 ms")
 

@@ -54,7 +54,7 @@ def refused_and_repeated() -> None:
 def blocked() -> None:
     screen, rows = case("req-hangs")
     equal(values(rows, "producer_planned", "zmq_requests", "zmq_replies", "producer_unfinished",
-                 "producer_unattempted", "producer_unfinished_max_s"), [(30, 9, 6, 3, 21, 58)], "three clients hang")
+                 "producer_unattempted", "producer_unfinished_max_s"), [(30, 9, 6, 3, 21, 68)], "three clients hang")
     check(values(rows, "work_unfinished") == [3] and " 6 21 3 30 " in screen, "the screen shows it", screen)
     equal(values(case("req-hangs", "--set", "process.client.count=1")[1], "zmq_round_trip_mean_ms"),
           [(120 + 160) / 2], "a round trip takes 120 ms, and the first 40 ms more for the handshakes")

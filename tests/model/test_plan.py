@@ -8,7 +8,7 @@ from document_reader import markdown_tables
 from lab import HERE, check, end, equal, text, write
 from rows import cells_of, compared_metrics, run, scenario, values
 
-HEAD = """scenario: replications = 10; duration = 60 s
+HEAD = """scenario: replications = 10; duration = 60 s; drain = 0 s
           network: latency = 10 ms
           overlay: nodes = 3
           process a: node = 0

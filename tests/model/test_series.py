@@ -15,7 +15,7 @@ SUBSCRIBERS = (PUBLISH, "process w: node = 2", "zmq j: processes = w; type = SUB
 
 
 def simulate(*lines):
-    return run(write("s.ini", scenario(HOSTS, *lines)), "--format", "none")[1]
+    return run(write("s.ini", scenario(HOSTS, "scenario: drain = 0 s", *lines)), "--format", "none")[1]
 
 
 def series(name, after=0, until=math.inf):

@@ -11,7 +11,7 @@ DATAGRAMS = "socket-server s: type = datagram\nsocket-client k: type = datagram"
 
 
 def simulate(*lines: str) -> Row:
-    return run(write("s.ini", scenario(HOSTS, *lines)), "--format", "none")[1][0]
+    return run(write("s.ini", scenario(HOSTS, "scenario: drain = 0 s", *lines)), "--format", "none")[1][0]
 
 
 def states_of(row: Row, sender: str = "") -> Row:

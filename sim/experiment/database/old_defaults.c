@@ -54,5 +54,8 @@ StoredValues *database_values(sqlite3 *db)
         if (until ? !version || strverscmp(version, until) <= 0 : !fallbacks)
             stored_values_set(stored, old_defaults[i].table, old_defaults[i].key, old_defaults[i].value);
     }
+
+    if (!version || strverscmp(version, "2.0.0") <= 0)
+        stored_values_set_abrupt_end(stored);
     return stored;
 }

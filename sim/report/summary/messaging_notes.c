@@ -5,6 +5,7 @@
 #include "report/judge/survivor_bias.h"
 #include "report/stored/account.h"
 #include "report/stored/settings.h"
+#include "report/stored/unmeasured.h"
 #include "report/stored/work.h"
 #include "report/summary/messaging.h"
 #include "scenario/ini.h"
@@ -121,6 +122,11 @@ void messaging_explain_headline(const Samples *samples, GPtrArray *footnotes)
     if (occurs_by_default(samples, "rpc_calls", "rpc-client", "loop", "closed"))
         explain_loop(samples, footnotes);
 
+    if (results_predate(samples, "2.1.0") && account_occurs(samples, ACCOUNT_UNFINISHED)) {
+        ResultNotice *note =
+            add_note(footnotes, "These earlier runs cut off the work that was in progress at their end.");
+        note->advice = g_strdup("'run --update' lets it finish.");
+    }
     if (samples_find(samples->metrics, ACCOUNT_PLANNED) < 0) {
         ResultNotice *note = add_note(footnotes, "These runs are from a release that recorded no final states.");
         note->advice = g_strdup("The option --all lists their counts.");

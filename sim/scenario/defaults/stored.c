@@ -18,6 +18,7 @@ struct StoredValues {
     JsonNode *derived; /* {VARIANT: {POINT: {SECTION TITLE: {KEY: VALUE}}}}; may be NULL */
     GArray *former;    /* array of FormerDefault */
     bool has_same_rules;
+    bool ends_abruptly;
 };
 
 /* Returns the names of the members, if `node` is an object.  Free the list. */
@@ -104,6 +105,16 @@ static JsonNode *derived_of(StoredRow row)
 bool stored_has_same_rules(StoredRow row)
 {
     return row.values && row.values->has_same_rules;
+}
+
+void stored_values_set_abrupt_end(StoredValues *stored)
+{
+    stored->ends_abruptly = true;
+}
+
+bool stored_ends_abruptly(StoredRow row)
+{
+    return row.values && row.values->ends_abruptly;
 }
 
 bool stored_has_derived(StoredRow row)

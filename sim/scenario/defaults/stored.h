@@ -14,6 +14,9 @@ void stored_values_free(StoredValues *stored);
 /* Gives a key the default that it had.  `table` is as in plan_fallbacks_json(). */
 void stored_values_set(StoredValues *stored, const char *table, const char *key, const char *value);
 
+/* Says that the runs ended at `duration`, even if calls or messages were in progress. */
+void stored_values_set_abrupt_end(StoredValues *stored);
+
 /* One variant at one sweep point of stored results. */
 typedef struct {
     const StoredValues *values;  /* NULL: the scenario is not stored, so the present defaults apply */
@@ -24,6 +27,8 @@ StoredRow plan_stored_row(const Plan *plan, uint32_t variant, uint32_t point);
 
 /* True if the present rules are those of the stored runs, so that they can derive the values of an edited scenario. */
 bool stored_has_same_rules(StoredRow row);
+
+bool stored_ends_abruptly(StoredRow row);
 
 /* False if no rule has derived a value for this row, as in the oldest scenarios. */
 bool stored_has_derived(StoredRow row);

@@ -23,6 +23,7 @@ typedef struct Models {
     GHashTable *arrival_streams; /* the number of calls of model_arrivals_random(), by Program * */
     GHashTable *ports;          /* the ports in use, each stored as host << 32 | port */
     struct ModelSeries *series;
+    SimTime stopped;            /* the end of work_drain() */
 } Models;
 
 /* Starts the sections of a run that has settled.  Only a carrier runs before the origin. */
@@ -32,6 +33,7 @@ void models_origin(World *world);
 const PacketCounts *models_measured_packets(World *world);
 
 void models_settle(World *world);                           /* runs the processes that are ready, if there are any */
+void models_report_rates(World *world);                     /* the means over time; call it before work_drain() */
 void models_report(World *world);                           /* adds the metrics of the models to the recorder */
 void models_control(World *world, const Change *change);    /* applies a failure to a process, broker or similar */
 

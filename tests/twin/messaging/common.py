@@ -51,7 +51,7 @@ def mean_ms(times):
 def draw_hosts(r, names, victims):
     """One process per host, and at most one failure.  Host 0 is left for a queue."""
     c = Record(end=span(r, 8000, 25000), latency=span(r, 1, 20), failure=None, tags=[])
-    c.text = section("scenario", replications=1, duration=us(c.end))
+    c.text = section("scenario", replications=1, duration=us(c.end), drain="0 s")
     c.text += section("network", latency=us(c.latency)) + section("overlay", nodes=len(names) + 1)
     for node, name in enumerate(names, 1):
         c.text += section(f"process {name}", node=node)
