@@ -106,7 +106,6 @@ static void add_main_table(TableBuilder *builder)
         interruption_explain(table->footnotes);
     notes_on_intervals(builder->summary, table->footnotes);
     notes_on_deliveries(builder->samples, table->footnotes);
-    notes_on_costs(builder->samples, table->footnotes);
 }
 
 /* ---- further tables ---- */
