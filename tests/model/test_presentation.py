@@ -81,7 +81,8 @@ def advice() -> None:
     for work, keys, hangs in (("100 s", "", True), ("100 s", "deadline = 90 s", False),
                               ("100 s", "attempt-timeout = 90 s", False),
                               ("110 ms", "calls = 1000; arrivals = 0 s", False)):
-        write("s.ini", scenario(HOSTS, RPC, f"rpc s: service-time = {work}", f"rpc-client k: {keys}"))
+        write("s.ini", scenario(HOSTS, RPC, "scenario: drain = 0 s", f"rpc s: service-time = {work}",
+                                f"rpc-client k: {keys}"))
         screen, rows = run("s.ini", "--format", "markdown")
         equal((values(rows, "rpc_unfinished"), "deadline" in screen.rpartition("|")[2]), ([1], hangs),
               f"the advice fits calls of {work} with '{keys}'")
