@@ -39,6 +39,10 @@ static GPtrArray *notices_of(const Tuning *tuning)
     if (lateness)
         notices_add(notices, NOTICE_NOTE, "%s", lateness);
 
+    for (guint i = 0; i < tuning->plan->expects->len; i++)
+        if (expectation_from_failure(tuning->plan->expects->pdata[i], tuning->samples))
+            notices_add(notices, NOTICE_NOTE, "a delivery ratio counts " FROM_FAILURE " if that makes it lower");
+
     g_autofree char *absent = absence_sentence(tuning->samples);
     if (absent)
         notices_add(notices, NOTICE_NOTE, "%s", absent);

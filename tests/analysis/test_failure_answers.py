@@ -5,7 +5,7 @@ import re
 from pathlib import Path
 from typing import Any
 
-from lab import HERE, SLOW, ask, banyan, check, end, equal, run, text, write
+from lab import HERE, SLOW, ask, banyan, check, end, equal, near, run, text, write
 
 BASE = ("[scenario]\nreplications = 10\n[network]\nlatency = 10 ms\n[workload w]\nkind = publish\nduration = 12 s\n"
         "[failure f]\nkind = crash\nnodes = 1\nat = 4.5 s\n[overlay]\nnodes = 13\n")
@@ -83,8 +83,9 @@ def late_failure() -> None:
     equal([(setting["variant"], setting["verdict"]) for setting in search("tune", file)[1]["settings"]],
           [("plain", "misses"), ("healing", "meets")], "tune holds a goal from the failure on")
 
-    verdicts = {family["family"]: family["verdict"] for family in search("choose", file)[1]["families"]}
-    check(verdicts["plain"] != "meets" == verdicts["healing"], "so does choose", verdicts)
+    families = {family["family"]: family for family in search("choose", file)[1]["families"]}
+    check(families["plain"]["verdict"] != "meets" == families["healing"]["verdict"], "so does choose", families)
+    near(families["plain"]["goals"]["e"], 8 / 11, "and it quotes the lower value", absolute=1e-9)
     check("whole stream" in banyan("worst", "--crash", 1, file, "-j", 1).stderr, "worst says what its ratios cover")
 
 

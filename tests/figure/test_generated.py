@@ -30,7 +30,7 @@ RUNS = """SELECT id FROM run WHERE variant = ?1 AND round(100 * json_extract(poi
 CELLS = """SELECT variant, CAST(round(100 * json_extract(point, '$."network.loss"')) AS INTEGER),
            json_extract(point, '$."overlay.nodes"') FROM run GROUP BY variant, point ORDER BY variant, min(id)"""
 LABELS = {  # the first match counts
-    "latency p99 from": "latency_since_p99_ms", "busiest sender": "out_degree_max",
+    "latency p99 from first": "latency_since_p99_ms", "busiest sender": "out_degree_max",
     "from first failure": "delivery_ratio_since", "during failure": "delivery_ratio_during",
     "delivery ratio": "delivery_ratio",
     "latency p99": "latency_p99_ms", "latency p50": "latency_p50_ms",

@@ -82,7 +82,8 @@ def expected_rows(text, results):
     swept = re.search(r"\[sweep\]\n.*\n([\w.]+) =", text)
     with open(results / "summary.csv", newline="") as file:
         rows = [row for row in csv.DictReader(file) if row["mean"]]
-    shown = headline_of(text), "delivery_ratio_during", latency_of(text), METRICS[2]
+    ends = any(row["metric"] == "delivery_ratio_after" for row in rows)
+    shown = headline_of(text), ends and "delivery_ratio_during", latency_of(text), METRICS[2]
     rows = [row for row in rows if row["metric"] in shown]
     if swept:
         rows.sort(key=lambda row: json.loads(row["point"])[swept[1]])

@@ -65,6 +65,19 @@ def start_of_window():
             equal(stored(rows, "delivery_ratio_since"), stored(rows, "delivery_ratio"), "then all publications count")
 
 
+def interruption_of_sets():
+    """Nodes 4 to 6 are children of node 1, nodes 7 to 12 are not.  The last ten publications follow the crash."""
+    sets = "[nodes low] members = 4..12; [nodes safe] members = 7..9; [nodes lost] members = 1, 4..6; "
+    rows = run(scenario(TREE + CRASH + "at = 99.5 s; " + sets), "-j", 1)
+    for name, seconds in ("low", 10 / 3), ("safe", 0), ("lost", 10):
+        near(stored(rows, f"interruption_ms[nodes.{name}]")[1], 1000 * seconds, f"the interruption of {name}", absolute=1)
+
+    for name, status in ("safe", 0), ("low", 3):
+        file = Path(scenario(TREE + CRASH + "at = 99.5 s; " + sets + GOAL + "op = le; value = 60000"))
+        file.write_text(file.read_text().replace("delivery_ratio", f"interruption_ms[nodes.{name}]"))
+        equal(banyan("run", file, "-o", "out", "-j", 1).returncode, status, f"a limit for {name} needs its own recovery")
+
+
 def leading_ratios(keys):
     table = markdown_tables(text("run", scenario(keys), "-o", "out", "--fresh", "-j", 1, "--format", "md"))[0]
     return [row[1] for row in table.rows]
@@ -116,6 +129,7 @@ def goals():
 
 agrees_with_deliveries()
 start_of_window()
+interruption_of_sets()
 headline()
 cache()
 goals()

@@ -42,14 +42,15 @@ def panels():
     return [metric for metric in metrics if metric != "delivery_ratio_during"][:2]
 
 
-def slowest_ms(since, until, where="1"):
-    return query("out")("SELECT 1e3 * max(delivered_s - published_s) FROM delivery JOIN run ON id = run "
-                        f"WHERE published_s >= ? AND published_s < ? AND {where}", since, until)[0][0]
+def p99_ms(since, variant):
+    times = query("out")("SELECT 1e3 * (delivered_s - published_s) FROM delivery JOIN run ON id = run "
+                         "WHERE published_s >= ? AND variant = ? ORDER BY 1", since, variant)
+    return times[math.ceil(0.99 * len(times)) - 1][0]
 
 
 def latency_during_the_failure():
     shown = screen(SPLIT + "[variant a]; [variant b] network.latency = 20 ms")
-    late = slowest_ms(10, 20, "variant = 'a'")
+    late = p99_ms(10, "a")
     rounded = rf"{late // 1000:.0f}[,.]\d"
     has(shown, rf" a 100\.0 100\.0 {rounded}", "100 % stands beside the late deliveries")
     has(text("compare", "out", "--details"), rf" 100\.0.* {rounded}", "so it does in compare")

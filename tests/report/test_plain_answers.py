@@ -53,7 +53,7 @@ def equal_runs():
 
     marks = [line.split()[0] for line in text("explain", "summary").partition("\nMarks\n")[2].splitlines()
              if line[:3].strip()]
-    equal(sorted(marks), sorted("*>#!"), "four marks have one meaning each")
+    equal(sorted(marks), sorted("*>!"), "three marks have one meaning each")
 
 
 def rare_failures():
@@ -108,7 +108,7 @@ def lower_bounds():
     shows("nor does it in tune", r" >\d+ .*\[expect gap\] is met, but not proven.*lower bound",
           said(f"{gap}; op = le; value = 5000", "--minimize", "messages", command="tune"))
     shows("or in choose", r"\[expect gap\] is met, but not proven.*lower bound",
-          said(f"{gap}; op = le; value = 5000; [expect most]; metric = delivery_ratio; op = ge; value = 50 %",
+          said(f"{gap}; op = le; value = 5000; [expect most]; metric = delivery_ratio_stayed; op = ge; value = 50 %",
                command="choose"))
     shows("no delivery ratio can exceed 100 %", r">\d.* 1 of 1",
           said(f"drain = 15 ms; {FIXED}; {TREE}; {ONE}; [expect e]; metric = delivery_ratio; op = within; "
@@ -123,7 +123,7 @@ def rounding():
 
     _, screen = said(f"replications-max = 3; {crash}; [expect e]; metric = delivery_ratio; op = ge; value = 99.9 %",
                      command="tune")
-    check(" 99.5 " in screen, "nor does tune", screen)
+    check(" 94.9 " in screen, "nor does tune round 37 of 39, from the failure on", screen)
 
 
 def incomplete_pairs():
@@ -169,12 +169,9 @@ def missing_value():
     ratio = ask("run", "s.ini", "-o", "out")["variants"][0]["metrics"]["delivery_ratio_since"]
     equal((ratio["mean"], ratio.get("pooled", "absent")), (None, None), "a ratio without a value keeps all its fields")
 
-    crash = f"replications = 1; {FIXED}; {TREE}; {STREAM}; [failure f]; kind = crash"
-    for keys, reason in [("nodes = 0; at = 1.2 s; [sweep]; failure.f.recover-after = 1 s, 2 s", r"0\.0"),
-                         ("nodes = 0; [sweep]; failure.f.at = 1.2 s, 2.2 s", r"0\.0"),
-                         ("fraction = 100 %; [sweep]; failure.f.at = 1.2 s, 2.2 s", "no receiver")]:
-        shows(f"failures at different times keep their phase: {keys}", rf"( s 100\.0 {reason} .*){{2}}",
-              said(f"{crash}; {keys}"))
+    shows("failures of different lengths keep their phase", r"1 s 71\.4 exact 0\.0 .* 2 s 42\.9 exact 0\.0 ",
+          said(f"replications = 1; {FIXED}; {TREE}; {STREAM}; [failure f]; kind = crash; nodes = 0; at = 1.2 s; "
+               "[sweep]; failure.f.recover-after = 1 s, 2 s"))
 
 
 def crossover():

@@ -172,7 +172,8 @@ static double cell_value(const Choice *choice, const Standing *standing, const c
     const GPtrArray *goals = choice->question->base->expects;
     for (guint i = 0; i < goals->len; i++) {
         const Expect *goal = goals->pdata[i];
-        bool is_special = goal->pooled || measure_is_pooled(metric) || expectation_limits_maximum(goal);
+        bool is_special = goal->pooled || measure_is_pooled(metric) || expectation_limits_maximum(goal) ||
+                          (standing->samples && expectation_from_failure(goal, standing->samples));
         if (is_special && strcmp(goal->metric, metric) == 0)
             return goal_value(choice, standing, i);
     }
@@ -192,6 +193,9 @@ static void add_cell(Table *table, const Choice *choice, const Standing *standin
         value_cell(&cell.estimate, scale_of(choice, metric), summary_symbols(cell.marks & MARKS_STARRED));
     table_add_value(table, &text, false);
     table_explain_symbols(table, cell.marks);
+    if (g_str_equal(metric, "delivery_ratio") && cell.estimate.value < standing_cell(standing, metric).estimate.value &&
+        samples_has_value(standing->samples, HEADLINE_SINCE_OWN))
+        table_note(table, "", "A delivery ratio counts " FROM_FAILURE " if that makes it lower.");
 }
 
 static void add_table(Document *document, const Choice *choice)

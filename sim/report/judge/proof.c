@@ -296,7 +296,7 @@ char *judgement_reason(const Judgement *judgement, bool names_runs_needed)
     g_autofree char *low = digits_format("%.15g", ends_at_zero ? 0 : expectation_rounded(goal, lowest, 4));
     g_autofree char *high = digits_format("%.15g", expectation_rounded(goal, observed->high, 4));
     return g_strdup_printf("the 95 %% confidence interval of %s is %s to %s",
-                           judgement->verdict.is_of_share ? "the share in time" : expect->metric, low, high);
+                           judgement->verdict.is_of_share ? "the share in time" : goal->metric, low, high);
 }
 
 char *proof_note(const Plan *plan, const Samples *samples, const GArray *verdicts)

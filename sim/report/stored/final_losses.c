@@ -2,6 +2,7 @@
 #include "report/stored/final_losses.h"
 
 #include <math.h>
+#include <string.h>
 
 #include "metric/final_loss.h"
 #include "report/stored/headline.h"
@@ -13,21 +14,28 @@ bool is_interruption(const char *metric)
     return g_str_equal(metric, HEADLINE_INTERRUPTION) && measure_is_built_in(metric);
 }
 
-static double built_in_value(MetricLookup *value_of, const void *run, const char *metric)
+bool is_any_interruption(const char *metric)
 {
-    return measure_is_built_in(metric) ? value_of(run, metric) : NAN;
+    return measure_find(metric) == measure_find(HEADLINE_INTERRUPTION) && measure_is_built_in(HEADLINE_INTERRUPTION);
 }
 
-static void final_losses_add(FinalLosses *losses, MetricLookup *value_of, const void *run)
+static double built_in_value(const RunOfRow *run, const char *metric, const char *part)
 {
-    if (isnan(value_of(run, HEADLINE_INTERRUPTION)))
+    g_autofree char *name = g_strconcat(metric, part, NULL);
+    return measure_is_built_in(metric) ? metric_in_stored_run(run, name) : NAN;
+}
+
+/* `part` is a suffix such as "[nodes.far]", or NULL. */
+static void final_losses_add(FinalLosses *losses, const RunOfRow *run, const char *part)
+{
+    if (isnan(built_in_value(run, HEADLINE_INTERRUPTION, part)))
         return;
 
     losses->runs++;
-    losses->open += built_in_value(value_of, run, INTERRUPTION_OPEN) > 0;
+    losses->open += built_in_value(run, INTERRUPTION_OPEN, part) > 0;
 
-    double loss = built_in_value(value_of, run, INTERRUPTION_FINAL_LOSS);
-    double error = built_in_value(value_of, run, INTERRUPTION_FINAL_ERROR);
+    double loss = built_in_value(run, INTERRUPTION_FINAL_LOSS, part);
+    double error = built_in_value(run, INTERRUPTION_FINAL_ERROR, part);
     if (isnan(loss) || isnan(error))
         return;
 
@@ -46,8 +54,8 @@ Unended unended_of_row(const Samples *samples, RowId row, const char *metric)
     for (guint i = 0; i < count; i++) {
         RunOfRow run = { samples, row, runs[i].replication };
         unended.runs += time_lacks_end(metric, metric_in_stored_run, &run);
-        if (is_interruption(metric))
-            final_losses_add(&unended.losses, metric_in_stored_run, &run);
+        if (is_any_interruption(metric))
+            final_losses_add(&unended.losses, &run, strchr(metric, '['));
     }
     return unended;
 }

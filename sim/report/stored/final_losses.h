@@ -12,6 +12,9 @@
 /* True for the built-in metric, and false for a user's own of that name. */
 bool is_interruption(const char *metric);
 
+/* Also true for that of a node set. */
+bool is_any_interruption(const char *metric);
+
 typedef struct {
     guint runs;     /* that have an interruption */
     guint open;     /* those in which it is clearly still growing */

@@ -51,8 +51,10 @@ static bool time_is_unended(const char *metric, MetricLookup *value_of, const vo
     const char *open = metric_text(declared, METRIC_OPEN_SHARE);
     const char *ended = metric_text(declared, METRIC_ENDED_SHARE);
 
-    if (open && measure_is_built_in(open))
-        return value_of(runs, open) > 0;
+    if (open && measure_is_built_in(open)) {
+        g_autofree char *share = g_strconcat(open, strchr(metric, '['), NULL);
+        return value_of(runs, share) > 0;
+    }
     return ended && value_of(runs, ended) < 1;
 }
 
@@ -145,8 +147,8 @@ Bound row_bound(const Samples *samples, RowId row, const char *metric)
         return BOUND_ROUNDS_LEFT;
     if (time_is_growing(metric, mean_in_row, &runs))
         return BOUND_BACKLOG;
-    if (is_interruption(metric))
-        return final_losses_persist(final_losses_of_row(samples, row)) ? BOUND_GROWING : BOUND_NONE;
+    if (is_any_interruption(metric))
+        return final_losses_persist(unended_of_row(samples, row, metric).losses) ? BOUND_GROWING : BOUND_NONE;
     if (time_is_unended(metric, mean_in_row, &runs))
         return BOUND_UNENDED;
     if (validity->ended_early && (time_omits_receivers(metric, mean_in_row, &runs) || ratio_has_misses(metric, &runs)))

@@ -50,6 +50,8 @@ char *differences_in_time_heading(const InTime *in_time)
     const char *scope = "";
     if (g_str_equal(in_time->ratio, HEADLINE_SINCE))
         scope = ", from the first failure on";
+    else if (headline_fails_in_mid_stream(in_time->samples))
+        scope = ", all publications";
     return g_strdup_printf("Deliveries that arrive in time%s (%%)", scope);
 }
 

@@ -22,7 +22,7 @@ FAILURES = {
     "runs of unequal size": ("[failure f] kind = crash; probability = 30 %; at = 0 s", range(10)),
     "a crash in mid-stream": ("[failure f] kind = crash; fraction = 20 %; at = 2.5 s", range(3, 10)),
     "a partition and a deadline": ("[failure f] kind = partition; nodes = 1..5; at = 2.5 s; until = 5.5 s; "
-                                   "[scenario] deadline = 450 ms", range(3, 6)),
+                                   "[scenario] deadline = 450 ms", range(3, 10)),
 }
 CALLS = Path(HERE, "studies/call-or-queue.ini").read_text(encoding="utf-8").partition("[variant")[0] + """
 [rpc orders]\nserver = office\nservice-time = exponential(20 ms)

@@ -204,44 +204,26 @@ static void a_caveat_names_the_lowest_share(void)
     }
 }
 
-#define FAILS(first, last, due) \
-    "delivery_ratio: 3/4; delivery_ratio_failure: 1/2; latency_failure_p99_ms: 5; run_facts(first_due_during_s, " \
-    "last_due_during_s, publications_due_during) VALUES (" #first ", " #last ", " #due ");"
-#define OF_KIND(kind) "[failure f]; kind = " kind "; at = 2 s; [variant a]; [variant b];"
-#define VARIANTS OF_KIND("crash")
-#define FIRST FAILS(2, 5, 4) "row b;"
+#define WINDOW "delivery_ratio: 3/4; delivery_ratio_since: 1/2; window_start_s: 2;"
+#define DUE(during, last) "run_facts(publications_due_during, last_due_s) VALUES (" #during ", " #last ");"
 
-static void the_failure_leads_if_its_times_are_equal(void)
+static void the_window_leads_if_all_streams_reach_it(void)
 {
     static const struct {
         const char *results;
-        bool is_of_failure;
-        const char *latency;
+        bool has_window;
     } rows[] = {
-        { FAILS(2, 5, 4), true, HEADLINE_LATENCY },
-        { FAILS(NULL, NULL, 0), false, "latency_p99_ms" },
-        { FIRST "delivery_ratio: 1/2", false, "latency_p99_ms" },
-        { FIRST "delivery_ratio: 1/2" DURING(4, 4, 0), true, HEADLINE_LATENCY },
-        { FIRST "delivery_ratio: 1/2; delivery_ratio_failure: 0/2", true, HEADLINE_LATENCY },
-        { FIRST "delivery_ratio: 1/2; delivery_ratio_failure: 1/2", true, "latency_p99_ms" },
-        { FIRST FAILS(2, 5, 4) VARIANTS "failure.f.at = 1.5 s", true, HEADLINE_LATENCY },
-        { FIRST FAILS(3, 5, 4) VARIANTS "failure.f.at = 3 s", false, "latency_max_ms" },
-        { FIRST FAILS(2, 6, 4) VARIANTS "failure.f.recover-after = 5 s", false, "latency_max_ms" },
-        { FIRST FAILS(2, 5, 3) VARIANTS "failure.g.kind = crash; failure.g.at = 3 s", false, "latency_max_ms" },
-        { FIRST FAILS(NULL, NULL, 0) VARIANTS "failure.g.kind = crash; failure.g.at = 0 s", true, HEADLINE_LATENCY },
-        { FIRST FAILS(NULL, NULL, 0) VARIANTS "failure.f.at = 0 s", false, "latency_max_ms" },
-        { FIRST FAILS(2, 6, 5) OF_KIND("attack; every = 1 s") "failure.f.count = 3", false, "latency_max_ms" },
-        { FIRST FAILS(2, 6, 5) OF_KIND("attack; every = 0 s; count = 2") "failure.f.count = 3", true,
-          HEADLINE_LATENCY },
-        { FIRST FAILS(2, 6, 5) OF_KIND("spike") "failure.f.lasting = 3 s", false, "latency_max_ms" },
-        { FIRST "messages: 1 1;" FAILS(2, 5, 4) VARIANTS "failure.f.at = 1.5 s", true, HEADLINE_LATENCY },
-        { "messages: 1 1;" FIRST FAILS(2, 5, 4) VARIANTS "failure.f.at = 1.5 s", true, HEADLINE_LATENCY },
-        { FIRST FAILS(3, 5, 3) VARIANTS "failure.f.count = 3", true, HEADLINE_LATENCY },
+        { WINDOW DUE(4, 5), true },
+        { WINDOW DUE(0, 5), false },
+        { WINDOW DUE(0, 5) "delivery_ratio_after: 1/2", true },
+        { "delivery_ratio: 3/4; delivery_ratio_failure: 1/2;" DUE(4, 5), false },
+        { WINDOW DUE(4, 5) "row b;" WINDOW DUE(0, 2), true },
+        { WINDOW DUE(4, 5) "row b;" WINDOW DUE(0, 1), false },
     };
     EACH_ROW (row, rows) {
         g_autoptr(Samples) samples = invent(row->results);
-        g_assert_cmpint(headline_has_window(samples), ==, row->is_of_failure);
-        g_assert_cmpstr(headline_latency(samples), ==, row->latency);
+        g_assert_cmpstr(headline_metric(samples), ==, row->has_window ? HEADLINE_SINCE : "delivery_ratio");
+        g_assert_cmpstr(headline_latency(samples), ==, row->has_window ? HEADLINE_LATENCY : "latency_p99_ms");
     }
 }
 
@@ -314,7 +296,7 @@ int main(int argc, char **argv)
     CASE(an_empty_cell_has_a_reason);
     CASE(a_footnote_counts_the_absences);
     CASE(a_caveat_names_the_lowest_share);
-    CASE(the_failure_leads_if_its_times_are_equal);
+    CASE(the_window_leads_if_all_streams_reach_it);
     CASE(runs_count_if_they_have_a_value);
     CASE(equal_runs_show_no_interval);
     CASE(a_search_judges_single_runs);

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Receivers crash at 3.5 s, after four of ten publications have reached them."""
 from by_hand import scenario
-from document_reader import is_numeric, markdown_notes, markdown_tables
+from document_reader import markdown_notes, markdown_tables
 from lab import banyan, check, end, equal
 
 CRASH = "[scenario] replications = 3; [nodes far] members = 2..2; [failure f] kind = crash; at = 3.5 s; "
@@ -16,10 +16,7 @@ def first_cells(done):
 
 
 def all_nodes_crash():
-    during, overall, of_set = first_cells(shown("fraction = 100 %"))
-    check(not is_numeric(during), "the first ratio has no value", during)
-    equal(overall, "no receiver*", "nor has the overall ratio")
-    equal(of_set, "100.0*", "the ratio of a node set is marked")
+    equal(first_cells(shown("fraction = 100 %"))[0], "no receiver", "the ratio from the failure on has no value")
 
     done = shown("fraction = 100 %", "--metric", "delivery_ratio,delivery_ratio[workload.w],delivery_ratio_all")
     equal(first_cells(done), ["100.0*", "100.0*", "40.0"], "only the ratio of all members covers all publications")
@@ -27,7 +24,7 @@ def all_nodes_crash():
 
 
 def node_set_crashes():
-    document = shown("nodes = 2").stdout
+    document = shown("nodes = 2; recover-after = 2 s").stdout
     equal(markdown_tables(document)[-1].rows[0][:2], ["100.0*", "100.0"], "only the crashed set is marked")
     check(any(note.startswith("*") for note in markdown_notes(document)), "and its mark has a note", document)
 

@@ -59,22 +59,22 @@ def runs_without_a_value():
     run(write("s.ini", CHAIN + "answer = messages\n[failure f]\nkind = crash\nnodes = 4\nat = 6 s\n"
                                "[record]\nseries = no\n"))
     store("messages", default=[700, None, 800])
-    store("delivery_ratio_before", default=[None])
+    store("delivery_ratio_since", default=[None])
 
     shown = summary()
     check(shown.startswith("750* "), "a metric is the mean of the runs that have it, with a mark", shown)
-    check(" 100.0* 33.3 " in shown, "and so is the delivery ratio of a phase", shown)
+    check(" 33.3* " in shown, "and so is the delivery ratio", shown)
 
 
 def results_without_phases():
     """As releases before 0.7.0 stored them.  Their only table has all 72 of 96 deliveries."""
     run(write("s.ini", CHAIN + "[failure f]\nkind = crash\nnodes = 4\nat = 6 s\n"))
     for metric in ("delivery_ratio_before", "delivery_ratio_during", "delivery_gap_open", "publication_interval_max_ms",
-                   "delivery_ratio_failure", "delivery_ratio_end"):
+                   "delivery_ratio_failure", "delivery_ratio_end", "delivery_ratio_since", "window_start_s"):
         store(metric, default=[None] * 3)
 
     shown = summary()
-    check(shown.startswith("75.0 ") and "|" not in shown, "earlier results have no failure table", shown)
+    check(shown.startswith("75.0 ") and "|" not in shown, "earlier results lead with the whole stream", shown)
 
 
 correction_for_all_comparisons()

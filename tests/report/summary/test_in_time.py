@@ -48,7 +48,7 @@ def constant_latencies() -> None:
 
     latex = text("compare", "out", "--format", "latex")
     equal(latex_rows(latex)[-4:-2], last.rows, "LaTeX has the same cells")
-    check("compare-latency-failure-p99-ms}" in latex and "compare-2}" in latex, "and the labels of the latency", latex)
+    check("compare-latency-since-p99-ms}" in latex and "compare-2}" in latex, "and the labels of the latency", latex)
 
     found = exported()
     equal((found["metric"], found["limits_ms"]), ("delivery_ratio_since", [10, 12, 15, 20, 25]), "the limits in JSON")
@@ -129,11 +129,11 @@ def no_deliveries() -> None:
 
 
 def unequal_periods() -> None:
-    """Of 20 deliveries, node 2 misses two or five."""
+    """Of the 14 deliveries from the cut on, node 2 misses two or five."""
     study("[failure f] kind = link-cut; links = 1-2; at = 2.5 s; until = 4.5 s; [variant short]; "
           "[variant long] failure.f.until = 7.5 s")
-    equal(lines(), [f"short 50.0 50.0 50.0 90.0 {BASELINE}", "long 50.0 50.0 50.0 75.0 short"],
-          "with unequal periods of failure, all publications count")
+    equal(lines(), [f"short 50.0 50.0 50.0 85.7 {BASELINE}", "long 50.0 50.0 50.0 64.3 short"],
+          "with unequal periods of failure, the same publications count")
 
 
 def sweeps() -> None:

@@ -29,8 +29,9 @@ def document(keys, *options):
 
 
 def interruptions(shown):
-    table, = (table for table in markdown_tables(shown) if "interruption" in table.headings[-1])
-    return [row[-1] for row in table.rows]
+    (table, column), = ((table, column) for table in markdown_tables(shown)
+                        for column, heading in enumerate(table.headings) if "interruption" in heading)
+    return [row[column] for row in table.rows]
 
 
 def numbers(shown):
@@ -182,9 +183,8 @@ def a_slower_winner_must_deliver_more():
 
 def the_source_has_one_overall_ratio():
     shown = document(RELAY + "; recover-after = 3 s [variant source] failure.f.nodes = 0 [variant relay] label = relay")
-    compared = markdown_tables(text("compare", "out", "--metric", "delivery_ratio", "--format", "md"))[0]
-    check(markdown_tables(shown)[1].rows[0][1] == "100.0*" and "100.0*" in compared.rows[0],
-          "run and compare agree, and say that publications are left out", shown)
+    equal([row[1] for row in markdown_tables(shown)[0].rows], ["50.0", f"{100 * 6 / 9:.1f}"],
+          "three of the last six publications reach nobody")
     equal(interruptions(shown), ["3.00", "3.00"], "the interruption counts these publications")
 
 
@@ -192,9 +192,8 @@ def an_empty_cell_names_its_cause():
     shown = document(RELAY + "[variant usual] label = usual [variant start] failure.f.at = 0 s "
                      "[variant after] failure.f.at = 9.5 s [variant early] failure.f.at = 30 ms "
                      "[variant all] failure.f.nodes = 1, 2")
-    equal(interruptions(shown)[1:], ["not mid-stream", "not mid-stream", "undefined", ""],
+    equal(interruptions(shown)[1:], ["not mid-stream", "not mid-stream", "undefined", "no receiver"],
           "each row says why it has no interruption")
-    check("no receiver" in markdown_tables(shown)[1].rows[-1], "the last row says it once, in an earlier column", shown)
     check(any(note.startswith('"Not mid-stream" means') for note in markdown_notes(shown)), "a note explains it", shown)
 
 
@@ -224,8 +223,8 @@ def the_column_stays_without_a_value():
 
 def a_total_failure_has_no_overall_ratio():
     shown = document(RELAY + "[variant all] failure.f.nodes = 1, 2 [variant relay] label = relay")
-    overall = [row[1].rstrip("*") for row in markdown_tables(shown)[1].rows]
-    equal(overall, ["no receiver", f"{100 * 8 / 14:.1f}"], "the crash of all receivers does not look best")
+    overall = [row[1].rstrip("*") for row in markdown_tables(shown)[0].rows]
+    equal(overall, ["no receiver", "0.0"], "the crash of all receivers does not look best")
 
 
 def a_winner_outside_the_failure_has_a_note() -> None:

@@ -121,8 +121,8 @@ def a_note_names_only_its_own_table():
 
 
 def report_names_the_mean_of_maxima():
-    study("[failure f] kind = crash; nodes = 2; at = 2.5 s; [variant a]; [variant b] overlay.kind = ring; "
-          "[sweep] failure.f.recover-after = 2 s, 4 s")
+    study("[scenario] answer = latency_max_ms; [failure f] kind = crash; nodes = 2; at = 2.5 s; [variant a]; "
+          "[variant b] overlay.kind = ring; [sweep] failure.f.recover-after = 2 s, 4 s")
     text("report", "out", "--format", "md")
     with open(os.path.join("out", "report.md"), encoding="utf-8") as file:
         report = file.read().lower()

@@ -62,7 +62,7 @@ def equal_differences(runs, is_proven):
 
 
 case("tools/why-root", why_total, scenario(fail=ROOT), 1)
-case("tools/why-all", says, scenario(fail=ALL), "why", must="Nothing could be delivered during the failure")
+case("tools/why-all", says, scenario(fail=ALL), "why", must="Nothing could be delivered from the first failure on")
 case("tools/expect-root", call, expecting(fail=ROOT), "run", allowed=(3,))
 case("tools/expect-all", call, expecting(fail=ALL), "run", allowed=(3,))
 case("tools/expect-ring", call, expecting(shapes="ring", fail=INNER), "run")
