@@ -46,7 +46,7 @@ within("root: it is replaced", DELIVERY, 0.99, 1, TREE, ROOT, "workload.w.source
 within("spare: the source stays up", SKIPPED, 0, 0, PLAIN, CRASH, "scenario.replications = 30")
 within("spare: the source need not arrive", SKIPPED, 0, 0, PLAIN,
        "failure.a.kind = arrivals; failure.a.rate = 1 /s; failure.a.session = exponential(10 s)")
-within("spare: a listed source crashes", SKIPPED, 5, 5, PLAIN, ROOT)
+within("spare: a listed source crashes", SKIPPED, 10, 10, PLAIN, ROOT)
 within("spare: random sources crash", DELIVERY, 0, 0.7, PLAIN, CRASH,
        "workload.w.source = random; workload.w.duration = 300 s")
 within("a written max-degree wins", DEGREE, 6, 60, TREE, MINUTE, CHURN, "protocol.max-degree = 0")
