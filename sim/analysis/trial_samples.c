@@ -83,7 +83,8 @@ static bool store_runs(sqlite3 *db, const TrialRuns *runs, const TrialVariant *v
         for (guint v = 0; v < count; v++) {
             RunKey key = { replication * count + v + 1, names[v], runs->plan->points[runs->point].json, replication,
                            random_replication_seed(runs->plan->seed, replication) };
-            if (!rows_put(rows, &key, variants[v].results->pdata[r], error))
+            const RunResult *result = variants[v].results->pdata[r];
+            if (result && !rows_put(rows, &key, result, error))
                 return false;
         }
     }

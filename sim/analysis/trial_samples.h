@@ -9,7 +9,7 @@
 typedef struct {
     GArray *lines; /* array of Edit, each with a key and a value */
     Scenario *scenario;
-    GPtrArray *results; /* array of RunResult *, one for each replication */
+    GPtrArray *results; /* array of RunResult *, one for each replication; NULL where it was not run */
 } TrialVariant;
 
 /* The runs that all changes have repeated. */

@@ -21,7 +21,8 @@ typedef struct {
     GArray *lines; /* array of Edit: the parts, as the user must write them */
     Edited *edited;
     GPtrArray *results; /* array of RunResult *, for each of MissColumn.replications; NULL where it was not run */
-    double missed;      /* the mean share */
+    guint runs;         /* it is measured on the first so many, at most Remedies.runs */
+    double missed;      /* the mean share, estimated for Remedies.runs */
 } Remedy;
 
 /* What was tried for one variant. */

@@ -197,6 +197,17 @@ static void add_scope(Document *document, const Remedies *remedies, const WhyQue
         document_line(document, "Latency and cost cover all workloads.");
 }
 
+static void add_early_stop(Document *document, const Remedies *remedies)
+{
+    guint fewest = remedies->runs;
+    for (guint i = 0; i < remedies->helpful->len; i++)
+        fewest = MIN(fewest, ((const Remedy *)remedies->helpful->pdata[i])->runs);
+
+    if (fewest < remedies->runs)
+        document_line(document, "A change was clear after %u of the %u runs; --force repeats all.", fewest,
+                      remedies->runs);
+}
+
 static void add_helpful(Document *document, const MissTable *table, const MissColumn *column,
                         const WhyQuestion *question)
 {
@@ -205,6 +216,8 @@ static void add_helpful(Document *document, const MissTable *table, const MissCo
     if (column->remedies->runs < column->replications->len) {
         g_autofree char *runs = why_first_runs_text(column->remedies->runs, column->replications->len);
         document_line(document, "%s", runs);
+    } else {
+        add_early_stop(document, column->remedies);
     }
 
     add_scope(document, column->remedies, question);
@@ -280,7 +293,7 @@ void remedies_json(JsonBuilder *json, const MissColumn *column, bool combined)
             json_add(json, "]");
 
         json_add(json, "missed_share: %f, unchanged_share: %f, replications: [", remedy->missed, remedies->missed);
-        for (guint k = 0; k < remedies->runs; k++)
+        for (guint k = 0; k < remedy->runs; k++)
             json_add(json, "%t", (gint64)g_array_index(column->replications, uint32_t, k));
         json_add(json, "]}");
     }
