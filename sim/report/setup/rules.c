@@ -36,11 +36,6 @@ static guint transports_of(const Description *setup, guint first, guint stride)
     return all;
 }
 
-guint description_transports(const Description *setup)
-{
-    return transports_of(setup, 0, 1);
-}
-
 /* Lists the values of a swept key at which a variant uses connections; NULL if this key does not decide it. */
 static char *values_with_connections(const Description *setup, guint place, guint k)
 {
@@ -87,9 +82,17 @@ static bool has_large_packets(const Description *setup)
     return false;
 }
 
+void description_find_transports(Description *setup)
+{
+    KeyValues over = description_values(setup, "protocol", "over");
+    setup->transports = transports_of(setup, 0, 1);
+    setup->sweeps_transport = over.varies && sweep_find(setup->samples, "protocol.over") >= 0;
+    setup->names_datagrams = setup->transports == BY_DATAGRAMS && (over.text || has_large_packets(setup));
+}
+
 char *transport_text(const Description *setup, guint place)
 {
-    if (sweep_find(setup->samples, "protocol.over") >= 0 && description_values(setup, "protocol", "over").varies)
+    if (setup->sweeps_transport)
         return NULL;
 
     guint own = transports_of(setup, place, setup->variants);
@@ -98,9 +101,7 @@ char *transport_text(const Description *setup, guint place)
         const Ini *settings = settings_of_variant(setup->samples, description_row(setup, place)->variant);
         const Entry *over = settings_entry(settings, "protocol", "over");
         bool is_own_key = over && over->layer == LAYER_VARIANT;
-        bool is_only_transport = setup->transports == BY_DATAGRAMS;
-        bool is_needless = !description_values(setup, "protocol", "over").text && !has_large_packets(setup);
-        return (is_only_transport && !is_needless) || is_own_key ? g_strdup("over datagrams") : NULL;
+        return setup->names_datagrams || is_own_key ? g_strdup("over datagrams") : NULL;
     }
 
     if (own & BY_DATAGRAMS)

@@ -349,6 +349,8 @@ static bool is_in_all_variants(const Samples *samples, const Section *section)
 {
     if (cases_add_section(settings_layers(samples), section->title))
         return false;
+    if (settings_section(settings_layers(samples)->file, section->title))
+        return true;
 
     for (guint v = 0; v < samples->variants->len; v++)
         if (!settings_section(settings_of_variant(samples, v), section->title))

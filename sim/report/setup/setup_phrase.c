@@ -36,7 +36,7 @@ static Description description_of_rows(const Samples *samples, GArray *rows, gui
     }
     g_ptr_array_sort(setup.sections, by_position);
 
-    setup.transports = description_transports(&setup);
+    description_find_transports(&setup);
     return setup;
 }
 

@@ -18,10 +18,12 @@ enum { MAX_SECTIONS = 6 };     /* further sections of a kind are only counted */
 
 typedef struct {
     const Samples *samples;
-    GArray *rows;        /* the RowId that are described, by sweep point */
-    guint variants;      /* the number of rows of each sweep point */
-    guint transports;    /* the result of description_transports() */
-    GPtrArray *sections; /* the Section * that any of the rows has */
+    GArray *rows;     /* the RowId that are described, by sweep point */
+    guint variants;   /* the number of rows of each sweep point */
+    guint transports; /* see description_find_transports() */
+    bool sweeps_transport;
+    bool names_datagrams; /* all rows have them, and a reader may expect something else */
+    GPtrArray *sections;  /* the Section * that any of the rows has */
     GString *text;
     GHashTable *told; /* the set of the keys that the text has covered; see phrase_other_keys() */
     bool is_singular; /* the latest nodes in the text are a single one */
@@ -227,8 +229,8 @@ char *description_setting(const Description *setup, const Ini *settings, const S
 
 /* ---- rules.c ---- */
 
-/* The set of the transports that the rows have used. */
-guint description_transports(const Description *setup);
+/* Sets Description.transports to the set of those that the rows have used, and the two members after it. */
+void description_find_transports(Description *setup);
 bool transports_are_connections(const Description *setup);
 
 /* Names the transport of the variant of row number `place` in its line; NULL if there is nothing to say.  Free it. */
