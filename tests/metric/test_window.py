@@ -23,8 +23,9 @@ def stored(rows, name):
 def agrees_with_deliveries():
     """Node 1 is down from `at` on in one variant; the other has no failure."""
     rows = run(scenario(TREE + "[scenario] replications = 2; [network] latency = uniform(10 ms, 100 ms); loss = 2 %; "
-                        "[workload v] kind = publish; publications = 40; interval = 2500 ms; [nodes low] members = 1..12; "
-                        "[variant calm]; [variant early] failure.c.kind = crash; failure.c.nodes = 1; failure.c.at = 30 s; "
+                        "[workload v] kind = publish; publications = 40; interval = 2500 ms; "
+                        "[nodes low] members = 1..12; [variant calm]; "
+                        "[variant early] failure.c.kind = crash; failure.c.nodes = 1; failure.c.at = 30 s; "
                         "[variant late] failure.c.kind = crash; failure.c.nodes = 1; failure.c.at = 70 s"), "-j", 1)
     due = {"w": range(110), "v": [2.5 * i for i in range(40)]}
     crash = {"calm": math.inf, "early": 30, "late": 70}
@@ -70,12 +71,13 @@ def interruption_of_sets():
     sets = "[nodes low] members = 4..12; [nodes safe] members = 7..9; [nodes lost] members = 1, 4..6; "
     rows = run(scenario(TREE + CRASH + "at = 99.5 s; " + sets), "-j", 1)
     for name, seconds in ("low", 10 / 3), ("safe", 0), ("lost", 10):
-        near(stored(rows, f"interruption_ms[nodes.{name}]")[1], 1000 * seconds, f"the interruption of {name}", absolute=1)
+        near(stored(rows, f"interruption_ms[nodes.{name}]")[1], 1000 * seconds, f"the interruption of {name}",
+             absolute=1)
 
     for name, status in ("safe", 0), ("low", 3):
         file = Path(scenario(TREE + CRASH + "at = 99.5 s; " + sets + GOAL + "op = le; value = 60000"))
         file.write_text(file.read_text().replace("delivery_ratio", f"interruption_ms[nodes.{name}]"))
-        equal(banyan("run", file, "-o", "out", "-j", 1).returncode, status, f"a limit for {name} needs its own recovery")
+        equal(banyan("run", file, "-o", "out", "-j", 1).returncode, status, f"a limit for {name} needs its recovery")
 
 
 def leading_ratios(keys):
