@@ -7,7 +7,7 @@ from lab import check, end, equal, run, write
 
 MESH = "overlay.kind = random-regular\noverlay.degree = 5\nprotocol.kind = gossipsub"
 PROTOCOLS = {
-    "scribe": "overlay.kind = pastry\nprotocol.kind = scribe",
+    "scribe": "overlay.kind = pastry\nprotocol.kind = scribe\nprotocol.over = datagram",
     "basic": MESH,
     "go": MESH + "\nprotocol.preset = go",
     "rust": MESH + "\nprotocol.preset = rust",

@@ -15,7 +15,7 @@ def new_metrics(threads: int) -> None:
              "[network]\nlatency = uniform(10 ms, 40 ms)\n[overlay]\n"
              "kind = random-regular\ndegree = 8\nnodes = 200\n[protocol]\nkind = flood\n[workload w]\nkind = publish\n")
     three = (flood.format(1) + "[variant static]\n[variant over]\nprotocol.over = connection\n[variant views]\n"
-             "overlay.kind = hyparview\n")
+             "overlay.kind = hyparview\nprotocol.over = datagram\n")
     troubles = {"": "", ", with loss, warm-up, a crash and a mute node":
                 "[failure l]\nkind = loss\nloss = 5 %\nnodes = all\n[failure c]\nkind = crash\ncount = 9\nat = 5 s\n"
                 "[failure m]\nkind = mute\ncount = 9\n"}
