@@ -113,7 +113,10 @@ for name, nodes in sets.items():
                           "AND node != 0")[0]
     between_sites, sent = rows(f"SELECT total(bytes * (sender % {SITES} != receiver % {SITES})), total(bytes) "
                                f"FROM packet WHERE sender {among}")[0]
-    expected = {"delivery_ratio": count / due, "latency_mean_ms": latency, "site_bytes": between_sites, "bytes": sent,
+    since, = rows(f"SELECT count(*) FROM delivery WHERE node {among} AND node != 0 AND published_s >= 1.5")[0]
+    due_since = due - 4 * sum(node != 0 for node in nodes)
+    expected = {"delivery_ratio_since": since / due_since if due_since else None,
+                "delivery_ratio": count / due, "latency_mean_ms": latency, "site_bytes": between_sites, "bytes": sent,
                 "upload_peak_mbit_s": peak(rows, f"sender {among}") or 0}
     wrong += [(name, metric, value, plain.get(f"{metric}[nodes.{name}]")) for metric, value in expected.items()
               if value is not None and not abs(plain.get(f"{metric}[nodes.{name}]", -1) - value) <= 1e-9 * value]
@@ -151,6 +154,11 @@ says(0, "have not measured quorum(70 %)", "a share on the command line repeats t
      "run", "small.ini", "-o", "out", "--metric", "quorum_time(70%)", "-j", 1)
 equal(metrics(rows)["quorum_time(70 %)"], 20, "the seventh node of the chain is two sites away")
 check("reused" not in banyan("run", "small.ini", "-o", "out", "-j", 1).stderr, "runs that have measured more are kept")
+
+# The last site is down for two publications, and a flood sends none of them again.
+found = metrics(run(write("back.ini", SMALL + "[failure f]\nkind = crash\nnodes = nodes(at-2)\nat = 2500 ms\nrecover-after = 2 s\n"),
+                    "-j", 1))
+equal([found.get(f"caught_up_ratio[nodes.at-{site}]") for site in range(3)], [None, None, 0], "the catch-up of each set")
 
 write("rtt.csv", "from,eu,us\neu,1,80\nus,80,1\n")
 rows = run("small.ini", "-j", 1, "--set", "network.latency=matrix(rtt.csv, unit = ms, direction = rtt)", "--set", "network.sites=places",
