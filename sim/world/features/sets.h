@@ -22,7 +22,7 @@ typedef struct {
     char *part;
     uint32_t size;
     uint64_t *is_member;
-} RunSet;
+} DrawnSet;
 
 typedef struct Sets {
     uint32_t count;
@@ -35,7 +35,7 @@ typedef struct Sets {
     uint32_t cell_count;
     bool cells_are_cohorts;
     uint32_t counters; /* number of counters that the protocol has */
-    RunSet *list;
+    DrawnSet *list;
     const Scenario *written; /* World.scenario is a copy of this one in which nodes(NAME) is a list of nodes */
     GPtrArray *copies[2];    /* own what that copy needs: [0] blocks of memory, [1] arrays */
 } Sets;
@@ -87,7 +87,7 @@ static inline const Distribution *node_own_law(const World *world, NodeId node, 
 }
 
 /* Returns the set of a name that node_set_exists() accepts. */
-const RunSet *sets_find(const Sets *sets, const char *name);
+const DrawnSet *sets_find(const Sets *sets, const char *name);
 
 /* Draws the members, unless this is done for the present number of nodes.  The nodes must have their places.  Fails if
  * a key needs nodes of a set that has none. */
