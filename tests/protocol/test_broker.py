@@ -7,7 +7,7 @@ and take the clients in turn:
     broker 1: 0, 6, 9        broker 2: 4, 7        broker 3: 5, 8
 """
 from by_hand import expect, metrics, scenario
-from lab import check, end, equal, run
+from lab import check, end, equal, run, text
 
 THREE = ("[scenario] ties = by-number; settle = 0 s; [overlay] kind = complete; nodes = 10; [record] nodes = yes; "
          "messages = yes; deliveries = yes; [protocol] kind = broker; brokers = 3; clock = synchronous; over = datagram; ")
@@ -19,8 +19,8 @@ def crash(nodes, at="4.5 s", more=""):
     return f"[failure f] kind = crash; nodes = {nodes}; at = {at}; {more}; "
 
 
-def rows_of(text, *words):
-    return run(scenario(text), "-j", 1, *words)
+def rows_of(keys, *words):
+    return run(scenario(keys), "-j", 1, *words)
 
 
 def received(rows, node):
@@ -106,8 +106,8 @@ def retention():
     expect("but survives another broker", as_broker + crash(1), delivery_ratio_stayed=1)
 
     # The six other clients and three brokers get five publications, and the clients miss five.
-    for text in THREE, RETAIN:
-        expect("all brokers are down", text + crash("nodes(brokers)"), delivery_ratio=5 * 9 / (5 * 9 + 5 * 6))
+    for keys in THREE, RETAIN:
+        expect("all brokers are down", keys + crash("nodes(brokers)"), delivery_ratio=5 * 9 / (5 * 9 + 5 * 6))
     expect("the source refills brokers that all return empty",
            RETAIN + crash("nodes(brokers)", more="recover-after = 30 s"), delivery_ratio=1, delivery_ratio_all=1)
 
@@ -124,6 +124,11 @@ def returning_clients():
         equal(received(rows_of(THREE + "retain = 3 s" + away), 5), [0, 1, 2, 6, 7, 8, 9], "or those that are retained")
         equal(received(rows_of(THREE + away), 5), [0, 1, 2, 9], "and none without retention")
 
+    away = crash(5, "2.5 s", "recover-after = 6 s")
+    expect("the catch-up has the same time", RETAIN + away, caught_up_ratio=1, catch_up_mean_ms=40)
+    expect("and the same share", THREE + "retain = 3 s" + away, caught_up_ratio=3 / 6)
+    check("retain = 3 s" in " ".join(text("why", "out", "-j", 1).split()), "why names the retention")
+
     requests = [metrics(THREE + f"retain = 3 s; [scenario] duration = {duration} s" +
                         crash(5, "2.5 s", "recover-after = 6 s; keep-state = yes"))["requests"] for duration in (60, 600)]
     equal(requests[0], requests[1], "a client gives up what has expired")
@@ -136,8 +141,8 @@ def returning_clients():
 def groups():
     two = ("[group a] members = 4..5; [group b] members = 6..7; [workload w] group = a; "
            "[workload v] kind = publish; group = b; publications = 10; interval = 1 s; ")
-    for text in THREE, RETAIN:
-        expect("only brokers and members get a publication", text + two, payload_messages=20 * (3 + 2), requests=0,
+    for keys in THREE, RETAIN:
+        expect("only brokers and members get a publication", keys + two, payload_messages=20 * (3 + 2), requests=0,
                delivery_ratio=1)
 
     rows = rows_of(RETAIN + two + crash(5, "2.5 s", "recover-after = 6 s"))
@@ -146,10 +151,10 @@ def groups():
 
 
 def threads():
-    text = (RETAIN + "[scenario] ties = random; [overlay] nodes = 300; [protocol] clock = periodic; [network] "
+    keys = (RETAIN + "[scenario] ties = random; [overlay] nodes = 300; [protocol] clock = periodic; [network] "
             "latency = uniform(5 ms, 50 ms); loss = 1 %; [failure c] kind = churn; session = exponential(30 s); "
             "downtime = 3 s" + crash("nodes(brokers)", more="count = 1"))
-    found = [rows_of(text, "--threads", count)(SIMULATED) for count in (1, 2)]
+    found = [rows_of(keys, "--threads", count)(SIMULATED) for count in (1, 2)]
     equal(found[0], found[1], "two threads give the same results")
 
 

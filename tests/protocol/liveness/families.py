@@ -70,7 +70,7 @@ def broker(case):
 
 
 def two_tier(case):
-    """A client never relays, so only the core holds what another node has missed."""
+    """No core node is replaced, because its clients can have no other."""
     core = core_size(case)
     case.overlay = {"kind": "two-tier", "core": core, "uplinks": min(case.pick([1, 2]), core)}
     case.vary(case.overlay, attach="nearest")
@@ -78,6 +78,7 @@ def two_tier(case):
                                {"kind": "tree"}])
     if case.protocol["kind"] == "tree":
         repair(case, ["none", "grandparent", "neighbor"])
+        case.protocol.pop("max-degree", None)   # a small limit leaves no room for the clients
         case.replaces = False
     case.connections()
 

@@ -3,6 +3,7 @@
 
 HEAL_SEED and HEAL_COUNT select other scenarios.  A breach prints its scenario.
 """
+import math
 import os
 import re
 
@@ -28,7 +29,11 @@ def breaches_of_run(case, rows, run):
 
         metric = "delivery_ratio_all" if promise == "catches" else "delivery_ratio"
         ratio = metrics.get(f"{metric}[workload.{promise}]")
-        if ratio != 1:
+
+        # No protocol can deliver what a source that was down has not sent.
+        sent = metrics.get(f"publications[workload.{promise}]", 0)
+        unsent = metrics.get(f"publications_skipped[workload.{promise}]", 0) if promise == "catches" else 0
+        if ratio is None or not math.isclose(ratio * (sent + unsent), sent):
             yield f"{promise}: {ratio} in run {run}"
 
     before, after = message_rate(rows, run, IDLE_BEFORE), message_rate(rows, run, IDLE_AFTER)
