@@ -8,7 +8,7 @@
 
 /* Values for keys that have no default, but that some kinds of overlays or protocols need. */
 static const struct { const char *key, *value; } usual[] = {
-    { "arity", "3" }, { "degree", "6" }, { "edges", "3" }, { "rewiring", "10 %" }, { "trees", "3" },
+    { "arity", "3" }, { "core", "10 %" }, { "degree", "6" }, { "edges", "3" }, { "rewiring", "10 %" }, { "trees", "3" },
 };
 
 #define USUAL_MESH "random-regular" /* for the trees that select links of a mesh */
