@@ -157,7 +157,7 @@ def growing_times() -> None:
                            ("op = ge; value = 1 ms; against = fast", True):
         output = run(file(*pair, f"expect e: metric = completion_mean_ms; of = slow; {goal}"), "--strict",
                      replications=6)[0]
-        equal("not proven" not in output, is_proven, f"a goal keeps its exit status: {goal}")
+        equal("not proven" not in output.lower(), is_proven, f"a goal keeps its exit status: {goal}")
     check("fast" in cells_of("compare", "out", "--metric", "completion_mean_ms")[0][-1][-1], "a growing time loses")
 
     search = file(*pair, "expect e: metric = completion_p50_ms; op = le; value = 5 s",

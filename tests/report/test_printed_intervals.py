@@ -123,7 +123,7 @@ def runs_for_goals():
         check(advised == [str(math.ceil(EVENTS / 89 / (1 - goal)))], f"the runs that {goal} needs", shown)
 
     shown = screen("--replications", advised[0])
-    check(" met (" in shown and "not met" not in shown and "not proven" not in shown,
+    check(" met (" in shown and "not met" not in shown and "not proven" not in shown.lower(),
           "so many runs prove the goal", shown)
 
 

@@ -14,6 +14,7 @@ typedef struct {
     const Overview *overview;
     const OverviewColumn *column;
     SeriesText out;
+    Doubts *doubts;
 } Course;
 
 static RowId row_at(const Course *course, guint index)
@@ -84,8 +85,12 @@ static void append_ends(Course *course, guint first, guint last, bool are_tied, 
     const char *verb = change > 0 ? "rises from" : "falls from";
     append_end(course, has_direction ? verb : "goes from", first, 0);
     append_end(course, " to", last, count - 1);
+
+    bool is_alone = course->out.study->series->len == 1;
+    g_autofree char *what = g_strconcat("the change", is_alone ? NULL : " of ", course->out.series->name, NULL);
+    g_autofree char *subject = answer_subject_name(course->overview, course->column);
     if (is_doubtful)
-        g_string_append(course->out.text, ", which may be chance");
+        doubts_add(course->doubts, what, subject);
 }
 
 /* Says where the column has no number, with the reason of each stretch. */
@@ -168,7 +173,8 @@ static Best best_of(const Course *course, guint first, guint last, bool *is_equa
 static void append_best(Course *course, const Best *best)
 {
     g_autofree char *value = value_at(course, (guint)best->first);
-    g_string_append(course->out.text, best->passes_over_some ? "; of the comparable values, best" : "; best");
+    g_string_append_printf(course->out.text, "%s%s", course->out.text->len ? "; " : "",
+                           best->passes_over_some ? "of the comparable values, best" : "best");
     series_append_places(&course->out, best->is_equal);
     if (best->is_inside)
         g_string_append_printf(course->out.text, " (%s)", value);
@@ -237,41 +243,90 @@ static void append_border(Course *course)
 
 /* ---- lines ---- */
 
-static char *course_text(const Overview *overview, const OverviewColumn *column, const Series *series, bool has_border)
+/* A best value between the ends comes first.  Returns false if no row has a number. */
+static bool append_values(Course *course, bool names_best_end)
 {
-    Course course = { overview, column, { overview->study, series, g_string_new(""), false } };
     guint first = 0;
-    guint end = series->rows->len;
-    while (first < end && !isfinite(number_at(&course, first)))
+    guint end = course->out.series->rows->len;
+    g_autofree bool *is_equal = g_new0(bool, end);
+    g_autofree bool *is_tied = g_new0(bool, end);
+    while (first < end && !isfinite(number_at(course, first)))
         first++;
-    while (first < end && !isfinite(number_at(&course, end - 1)))
+    while (first < end && !isfinite(number_at(course, end - 1)))
         end--;
 
-    g_autofree bool *is_equal = g_new0(bool, series->rows->len);
-    g_autofree bool *is_tied = g_new0(bool, series->rows->len);
-    Best best = best_of(&course, first, end - 1, is_equal, is_tied);
-    bool has_best = best.first >= 0;
+    Best best = best_of(course, first, end - 1, is_equal, is_tied);
+    bool has_best = best.first >= 0, turns = has_best && best.is_inside;
+    if (turns) {
+        append_best(course, &best);
+        g_string_append(course->out.text, "; ");
+    }
     if (first < end)
-        append_ends(&course, first, end - 1, has_best && (is_tied[first] || is_tied[end - 1]),
-                    has_best && best.is_inside);
-    if (has_best)
-        append_best(&course, &best);
+        append_ends(course, first, end - 1, has_best && (is_tied[first] || is_tied[end - 1]), turns);
+    if (has_best && !turns && names_best_end)
+        append_best(course, &best);
     if (has_best && best.passes_over_some)
-        append_failing(&course);
+        append_failing(course);
 
-    append_gaps(&course);
+    append_gaps(course);
+    return first < end;
+}
+
+static char *course_text(Course course, bool has_border)
+{
+    const Overview *overview = course.overview;
+    const OverviewColumn *column = course.column;
+    bool has_numbers = append_values(&course, true);
     if (overview->study->axis_is_design && column_is_success(column) && !overview->samples->goal_rows)
         append_first_enough(&course);
-    if (has_border && first < end)
+    if (has_border && has_numbers)
         append_border(&course);
 
     /* The lines on a goal have said it. */
     if (!overview->samples->goal_rows)
-        series_append_overload(&course.out, 0, series->rows->len);
+        series_append_overload(&course.out, 0, course.out.series->rows->len);
     return g_string_free(course.out.text, FALSE);
 }
 
-void course_add(Document *document, const Overview *overview, const OverviewColumn *column)
+char *course_in_brief(const Overview *overview, const OverviewColumn *column, const RowId *quoted, Doubts *doubts)
+{
+    const Series *series = overview->study->series->pdata[0];
+    Course course = { overview, column, { overview->study, series, g_string_new(""), true }, doubts };
+    (void)append_values(&course, false);
+
+    for (guint i = 1; quoted && i + 1 < series->rows->len; i++)
+        if (row_at(&course, i).point == quoted->point &&
+            isfinite(number_at(&course, i - 1) + number_at(&course, i) + number_at(&course, i + 1)))
+            append_end(&course, ";", i, 0);
+    return g_string_free(course.out.text, FALSE);
+}
+
+static bool series_changes(const Course *course)
+{
+    const double notable_factor = 1.1, notable_share = 0.01;
+    guint least = 0, most = 0;
+    for (guint i = 1; i < course->out.series->rows->len; i++) {
+        least = number_at(course, i) < number_at(course, least) || isnan(number_at(course, least)) ? i : least;
+        most = number_at(course, i) > number_at(course, most) || isnan(number_at(course, most)) ? i : most;
+    }
+
+    double low = number_at(course, least), high = number_at(course, most);
+    bool is_notable = measure_is_share(course->column->metric) && course->column->kind != OVERVIEW_TIME
+                          ? high - low >= notable_share
+                          : high > notable_factor * low;
+    return is_notable && (high > NOTABLE_RATIO * low || !change_may_be_chance(course, least, most));
+}
+
+bool course_changes(const Overview *overview, const OverviewColumn *column)
+{
+    const Study *study = overview->study;
+    for (guint s = 0; s < study->series->len; s++)
+        if (series_changes(&(Course){ overview, column, { study, study->series->pdata[s], NULL, true }, NULL }))
+            return true;
+    return false;
+}
+
+void course_add(Document *document, const Overview *overview, const OverviewColumn *column, Doubts *doubts)
 {
     const Study *study = overview->study;
     g_autofree char *subject = answer_subject_name(overview, column);
@@ -290,8 +345,11 @@ void course_add(Document *document, const Overview *overview, const OverviewColu
     g_autoptr(GPtrArray) texts = g_ptr_array_new_with_free_func(g_free);
     for (guint s = 0; s < study->series->len; s++) {
         const Series *series = study->series->pdata[s];
-        g_ptr_array_add(texts, study->axis ? course_text(overview, column, series, has_border)
-                                           : answer_value(overview, column, series_row(series, 0)));
+        g_ptr_array_add(
+            texts, study->axis
+                       ? course_text((Course){ overview, column, { study, series, g_string_new(""), false }, doubts },
+                                     has_border)
+                       : answer_value(overview, column, series_row(series, 0)));
     }
 
     study_add_lines(document, study, title, texts);

@@ -7,7 +7,7 @@
 
 static bool meets_goals(const Samples *samples, const Series *series, guint index)
 {
-    return goal_row(samples, series_row(series, index))->outcome <= OUTCOME_MET_IN_PART;
+    return goals_are_met(samples, series_row(series, index));
 }
 
 /* Returns the place that meets the goals next to one that misses them, or else the best setting; -1 if there is none. */

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The parts of the answer.  A group is a GArray of RowId.  Free all returned texts and arrays. */
 #pragma once
+#include "report/answer/doubts.h"
 #include "report/answer/quote.h"
 
 enum { MAX_QUOTED = 6 };  /* variants in one line */
@@ -25,6 +26,7 @@ typedef struct {
     double score;       /* lower is better */
     double tie_break;   /* decides between equal scores, in the same way */
     guint marks;        /* of its cell; a cost can also have MARK_PENDING_TIME */
+    bool misses_goals;  /* only in a line without a sweep, in which others meet them */
 } Placing;
 
 /* Returns 1 if lower values are better, -1 if higher ones are, and else 0. */
@@ -92,10 +94,14 @@ Wording burden_wording(const OverviewColumn *column);
 
 /* ---- quote_line.c ---- */
 
-/* Returns the line of a column for the variants at one point.  Clears *is_tested if its order needs more runs for a
- * test, and else sets it. */
+/* Returns the line of a column for the variants at one point.  Its doubts get the label of `words`. */
 char *answer_line(const Overview *overview, const OverviewColumn *column, Wording words, const GArray *group,
-                  bool *is_tested);
+                  Doubts *doubts);
+
+/* ---- reversal.c ---- */
+
+/* Returns a sentence, which begins with a space, on where two of these variants have the proven reverse order; or "". */
+char *reversal_sentence(const Overview *overview, const OverviewColumn *column, const GArray *group);
 
 /* ---- quote_conditions.c ---- */
 
@@ -120,7 +126,13 @@ QuotedPoint answer_select_point(const Overview *overview);
 
 /* ---- course.c and lead.c ---- */
 
-void course_add(Document *document, const Overview *overview, const OverviewColumn *column);
+void course_add(Document *document, const Overview *overview, const OverviewColumn *column, Doubts *doubts);
+
+/* True if some series has values in this column that differ by a third, or by less but not by chance. */
+bool course_changes(const Overview *overview, const OverviewColumn *column);
+
+/* Returns a short course of the only series, with the value of the row `quoted`, if this is not at an end. */
+char *course_in_brief(const Overview *overview, const OverviewColumn *column, const RowId *quoted, Doubts *doubts);
 
 /* Returns the first place with the best value; -1 if no row has a rank, or all are equal. */
 int course_best(const Overview *overview, const OverviewColumn *column, const Series *series);

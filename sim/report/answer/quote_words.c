@@ -33,8 +33,8 @@ static Wording wording_of_share(const Samples *samples, const char *metric)
         return words;
     }
 
-    const char *item = account_common_item(samples);
     g_autofree char *sender = measure_object(metric);
+    const char *item = account_shared_item(samples, sender);
     words.rest = interned(" of the %ss", item ? item : "calls or message");
     if (sender)
         words.rest = interned("%s of \"%s\"", words.rest, sender);

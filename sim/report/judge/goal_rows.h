@@ -34,3 +34,8 @@ static inline const GoalRow *goal_row(const Samples *samples, RowId row)
 {
     return &samples->goal_rows[row_index(samples, row)];
 }
+
+static inline bool goals_are_met(const Samples *samples, RowId row)
+{
+    return goal_row(samples, row)->outcome <= OUTCOME_MET_IN_PART;
+}

@@ -142,9 +142,14 @@ const char *account_item(const Samples *samples, guint variant, guint point, con
     return item ? item : "item";
 }
 
+const char *account_shared_item(const Samples *samples, const char *sender)
+{
+    return item_in(settings_shared(samples, NULL), sender);
+}
+
 const char *account_common_item(const Samples *samples)
 {
-    return item_in(settings_shared(samples, NULL), NULL);
+    return account_shared_item(samples, NULL);
 }
 
 const char *account_words(const Samples *samples, const char *declared)

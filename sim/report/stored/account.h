@@ -35,6 +35,7 @@ const char *account_item(const Samples *samples, guint variant, guint point, con
 
 /* The same for all senders of all rows.  Returns NULL if they plan different things. */
 const char *account_common_item(const Samples *samples);
+const char *account_shared_item(const Samples *samples, const char *sender); /* for one sender; NULL: for all */
 
 /* The declared label or help of a metric, quantity or series says "call or message", or "calls or messages", where it
  * means what a sender plans.  Returns it with the common item in that place, if there is one.  The text is interned, or

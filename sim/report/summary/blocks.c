@@ -3,6 +3,7 @@
 
 #include "core/metric_text.h"
 #include "report/answer/answer.h"
+#include "report/answer/doubts.h"
 #include "report/format/layout.h"
 #include "report/stored/account.h"
 #include "report/stored/headline.h"
@@ -201,6 +202,8 @@ Document *summary_document(const Summary *summary, const GArray *verdicts, const
     summary_add_tables(document, summary, summary->tables->len > 1 || headline_has_window(samples));
     traffic_add_to_document(document, samples);
     goals_add_sentence(document, samples, verdicts, true);
+    if (verdicts)
+        doubts_state_of_goals(document, samples);
     add_next_commands(document, samples, directory, files);
     return document;
 }

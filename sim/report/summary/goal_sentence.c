@@ -247,11 +247,6 @@ static void append_value(const Sentence *sentence, const Stretch *stretch, guint
     g_string_append(stretch->out->text, value);
 }
 
-static bool is_unproven(const Samples *samples, RowId row)
-{
-    return !goal_row(samples, row)->is_proven;
-}
-
 static bool is_met_in_part_of_stream(const Samples *samples, RowId row)
 {
     return goal_row(samples, row)->omits_publications;
@@ -279,7 +274,6 @@ static void append_stretch(const Sentence *sentence, const Stretch *stretch)
     series_append_overload(stretch->out, stretch->first, stretch->end);
     series_append_remark(stretch->out, stretch->first, stretch->end, is_met_in_part_of_stream,
                          "only part of the stream");
-    series_append_remark(stretch->out, stretch->first, stretch->end, is_unproven, "not proven");
     if (!is_clause)
         g_string_append_c(text, ')');
 }
@@ -310,7 +304,7 @@ static size_t fewest_random_runs(const Sentence *sentence)
     const Samples *samples = sentence->samples;
     size_t fewest = 0;
     FOR_ROWS (row, samples) {
-        if (goal_row(samples, row)->outcome > OUTCOME_MET_IN_PART)
+        if (!goals_are_met(samples, row))
             continue;
 
         for (guint goal = 0; goal < sentence->verdicts->len; goal++) {
@@ -337,6 +331,12 @@ static void add_unseen_miss(Document *document, const Sentence *sentence)
 
 /* ---- the whole text ---- */
 
+static int by_goals_met(gconstpointer a, gconstpointer b, gpointer samples)
+{
+    return goals_are_met(samples, series_row(*(Series *const *)b, 0)) -
+           goals_are_met(samples, series_row(*(Series *const *)a, 0));
+}
+
 void goal_add_lines(Document *document, const Samples *samples, const GArray *verdicts)
 {
     g_assert(samples->goal_rows && verdicts);
@@ -346,6 +346,9 @@ void goal_add_lines(Document *document, const Samples *samples, const GArray *ve
         scales[goal] = cell_scale(samples, goal_at(&sentence, goal)->metric);
 
     g_autoptr(Study) study = study_new(samples);
+    if (samples->points->len == 1)
+        g_ptr_array_sort_with_data(study->series, by_goals_met, (gpointer)samples);
+
     g_autoptr(GPtrArray) texts = g_ptr_array_new_with_free_func(g_free);
     for (guint s = 0; s < study->series->len; s++)
         g_ptr_array_add(texts, series_text(&sentence, study, study->series->pdata[s]));

@@ -28,6 +28,7 @@ void messaging_define_headline(const Samples *samples, GPtrArray *footnotes);
 
 /* Says what is special about these metrics in this study, such as a closed loop that was held up. */
 void messaging_explain_headline(const Samples *samples, GPtrArray *footnotes);
+void messaging_explain_reading(const Samples *samples, GPtrArray *footnotes); /* the same without the definitions */
 
 /* Names a key that explains the unfinished calls, or the lost messages. */
 void messaging_advise(const Samples *samples, GPtrArray *footnotes);

@@ -110,13 +110,11 @@ static void explain_loop(const Samples *samples, GPtrArray *footnotes)
     }
 }
 
-void messaging_explain_headline(const Samples *samples, GPtrArray *footnotes)
+void messaging_explain_reading(const Samples *samples, GPtrArray *footnotes)
 {
     if (!work_is_measured(samples))
         return;
 
-    define_completed(samples, footnotes);
-    explain_receivers(samples, footnotes);
     if (is_held_up(samples))
         explain_holdup(samples, footnotes);
     if (occurs_by_default(samples, "rpc_calls", "rpc-client", "loop", "closed"))
@@ -131,6 +129,15 @@ void messaging_explain_headline(const Samples *samples, GPtrArray *footnotes)
         ResultNotice *note = add_note(footnotes, "These runs are from a release that recorded no final states.");
         note->advice = g_strdup("The option --all lists their counts.");
     }
+}
+
+void messaging_explain_headline(const Samples *samples, GPtrArray *footnotes)
+{
+    if (work_is_measured(samples)) {
+        define_completed(samples, footnotes);
+        explain_receivers(samples, footnotes);
+    }
+    messaging_explain_reading(samples, footnotes);
 }
 
 void messaging_define_headline(const Samples *samples, GPtrArray *footnotes)

@@ -2,6 +2,7 @@
 /* The sections of a report, in their order.  The document leaves out those that stay empty. */
 #include "experiment/database/inventory.h"
 #include "report/answer/answer.h"
+#include "report/answer/doubts.h"
 #include "report/answer/quote.h"
 #include "report/judge/expectation.h"
 #include "report/stored/headline.h"
@@ -206,6 +207,8 @@ void page_add_sections(const Page *page)
         goals_add_sentence(page->document, page->samples, page->verdicts, false);
     if (compares)
         add_answer(page, &comparison);
+    else
+        doubts_state_of_goals(page->document, page->samples);
     add_setup(page);
     add_results(page);
     if (page->replay) {

@@ -120,11 +120,11 @@ def best_places(line, study):
     return [places(found[1], study.values) if found else [] for found in (best, ties)]
 
 
-def stretches(line, study):
+def stretches(block, name, study):
     found = []
-    for verdict, where, inside in re.findall(rf"(not met|met) (?:({PLACES}) )?\((.*?)\)", line):
+    doubted = places(block.unproven[name], study.values) if name in block.unproven else []
+    for verdict, where, inside in re.findall(rf"(not met|met) (?:({PLACES}) )?\((.*?)\)", block.lines[name]):
         covered = places(where, study.values)
-        doubt = re.search(r"not proven ?(.*)", inside)
-        unproven = [] if not doubt else places(doubt[1], study.values) if doubt[1] else covered
+        unproven = [place for place in covered if place in doubted]
         found.append(Stretch(verdict == "met", covered, unproven, re.search(NUMBER, inside)[0]))
     return found

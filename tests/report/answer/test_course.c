@@ -15,7 +15,9 @@ static void describe(Samples *samples, GString *out)
 {
     g_autoptr(Overview) overview = overview_of(samples);
     g_autoptr(Document) document = document_new();
-    course_add(document, overview, overview->subjects->pdata[0]);
+    Doubts *doubts = doubts_new(overview->study);
+    course_add(document, overview, overview->subjects->pdata[0], doubts);
+    doubts_conclude(doubts, document);
     describe_document(document, out);
 }
 
@@ -28,7 +30,7 @@ static void a_direction_needs_evidence(void)
         { LATENCY NODES(MEAN(10), MEAN(10), MEAN(20)), "*: rises from 10.0 ms to 20.0 ms." },
         { LATENCY NODES(MEAN(10), MEAN(20), MEAN(10)), "*: goes from 10.0 ms to 10.0 ms." },
         { LATENCY NODES(ABOUT_20, MEAN(90), "latency_mean_ms: 30 20 10"), "*: goes from 20.0 ms to 20.0 ms." },
-        { LATENCY NODES(ABOUT_20, MEAN(90), ABOUT_22), "*: goes from 20.0 ms to 22.0 ms, which may be chance." },
+        { LATENCY NODES(ABOUT_20, MEAN(90), ABOUT_22), "*: goes from 20.0 ms to 22.0 ms. Not proven: the change in *" },
         { LATENCY NODES(MEAN(10), MEAN(20), STARRED(30)), "*: rises from 10.0 ms to 30.0? ms." },
         { LATENCY NODES(STARRED(30), MEAN(20), MEAN(10)), "*: falls from 30.0? ms to 10.0 ms." },
         { LATENCY NODES(STARRED(10), MEAN(20), MEAN(30)), "*: goes from 10.0? ms to 30.0 ms." },
@@ -70,7 +72,7 @@ static void a_condition_has_a_best_value_only_clearly_inside(void)
 #define ABOUT_90 "latency_mean_ms: 80 91 99"
     static const Described rows[] = {
         { LATENCY NODES(MEAN(30), MEAN(10), MEAN(20)),
-          "*: goes from 30.0 ms to 20.0 ms; best at nodes = 5 (10.0 ms)." },
+          "*: best at nodes = 5 (10.0 ms); goes from 30.0 ms to 20.0 ms." },
         { LATENCY NODES(MEAN(30), MEAN(10), MEAN(10)), "*: falls from 30.0 ms to 10.0 ms." },
         { LATENCY NODES(ABOUT_90, ABOUT_20, ABOUT_22), "*: falls from 90.0 ms to 22.0 ms." },
         { LATENCY NODES(ABOUT_22, ABOUT_20, ABOUT_90), "*: rises from 22.0 ms to 90.0 ms." },
@@ -79,7 +81,7 @@ static void a_condition_has_a_best_value_only_clearly_inside(void)
         { LATENCY NODES(NONE, ABOUT_22, ABOUT_20) AT(a, 7) ABOUT_90, "!*best*" },
         { LATENCY NODES(ABOUT_90, ABOUT_20, ABOUT_22) AT(a, 7) NONE, "!*best*" },
         { LATENCY NODES(ABOUT_90, "latency_mean_ms: 1 2 3", "latency_mean_ms: 92 80 101"),
-          "*: goes from 90.0 ms to 91.0 ms; best at nodes = 5 (2.00 ms)." },
+          "*: best at nodes = 5 (2.00 ms); goes from 90.0 ms to 91.0 ms." },
     };
     EACH_ROW (row, rows)
         check_description(row, describe);
@@ -105,9 +107,9 @@ static void a_design_always_has_its_best_setting(void)
 
         /* The differences 3, 4 and 6 give t = 4.9 and p = 0.04, which does not survive the correction for two tests. */
         { LATENCY FANOUTS(ABOUT_20, ABOUT_22, "latency_mean_ms: 13 24 36"),
-          "*, which may be chance; best at fanout 1; *" },
+          "*; best at fanout 1; * Not proven: the change *" },
         { LATENCY FANOUTS("latency_mean_ms: 13 24 36", ABOUT_22, ABOUT_20),
-          "*, which may be chance; best at fanout 3; *" },
+          "*; best at fanout 3; * Not proven: the change *" },
         { LATENCY NODES(ABOUT_20, ABOUT_22, "latency_mean_ms: 13 24 36"), "*: rises from 20.0 ms to 24.3 ms." },
     };
     EACH_ROW (row, rows)
@@ -143,7 +145,7 @@ static void the_test_of_a_setting_counts_all_other_rows(void)
 #define TWICE(first, second) \
     LATENCY GOSSIP FANOUT(a, 1) first FANOUT(a, 2) second FANOUT(b, 1) first FANOUT(b, 2) second
     static const Described rows[] = {
-        { TWICE(ABOUT_20, "latency_mean_ms: 13 24 36"), "*; best at fanout 1; at 2, not proven worse than the best" },
+        { TWICE(ABOUT_20, "latency_mean_ms: 13 24 36"), "*; best at fanout 1; at 2, not proven worse than the best *" },
         { TWICE(ABOUT_20, "latency_mean_ms: 14 25 36"), "* b rises from 20.0 ms to 25.0 ms; best at fanout 1" },
         { TWICE("latency_mean_ms: 1 1" EXACT, "latency_mean_ms: 2 2" EXACT), "* b rises *; best at fanout 1" },
     };
@@ -161,8 +163,8 @@ static void neighbors_form_a_range(void)
 #define WITH_NODES(fanout, nodes) "; row a {\"protocol.fanout\": " #fanout ", \"overlay.nodes\": " #nodes "};"
     static const Described rows[] = {
         { SIX(LOW, LOW, HIGH, HIGH, LOW, LOW), "*; best up to fanout 2 and from 5 on." },
-        { SIX(HIGH, LOW, LOW, HIGH, HIGH, HIGH), "*; best at fanout 2 and 3 (10.0 ms)." },
-        { SIX(HIGH, LOW, LOW, LOW, HIGH, HIGH), "*; best from fanout 2 to 4 (10.0 ms)." },
+        { SIX(HIGH, LOW, LOW, HIGH, HIGH, HIGH), "*: best at fanout 2 and 3 (10.0 ms); *" },
+        { SIX(HIGH, LOW, LOW, LOW, HIGH, HIGH), "*: best from fanout 2 to 4 (10.0 ms); *" },
         { SIX(LOW, LOW, HIGH, LOW, HIGH, LOW), "*; best up to fanout 2, at 4 and 6." },
         { SIX(LOW, HIGH, LOW, LOW, LOW, HIGH) FANOUT(a, 7) LOW, "*; best at fanout 1, from 3 to 5 and at 7." },
         { LATENCY LOSS(0) LOW LOSS(0.1) LOW OVERLOADED, "*; overloaded at 10 %." },

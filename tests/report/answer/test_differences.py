@@ -55,7 +55,7 @@ def burdens_of_packets():
 def executions():
     said = dict(of_calls("[variant one]; [variant both]; rpc-client.c.spread = all").points[0].lines)
     equal(numbers(said["Server work"]), [50, 100], "two servers execute each call")
-    check("chance" not in said["Server work"], "which is proven", said)
+    check("Not proven" not in said["Server work"], "which is proven", said)
 
     said = dict(of_calls("[variant few]; [variant many]; rpc-client.c.calls = 25").points[0].lines)
     check("Server work" not in said, "twice the calls explain twice the executions", said)

@@ -31,20 +31,20 @@ BASE = ("[network] latency = uniform(10 ms, 100 ms); [overlay] nodes = 24; "
 seen = collections.Counter()
 
 
-def check_line(label, line, cells, shares):
-    """`cells` and `shares` have a text for each variant."""
-    seen.update(re.findall("stays at|ot ranked|o value|may be chance|times as|…", line))
+def check_line(label, line, cells):
+    """`cells` has a text for each variant."""
+    seen.update(re.findall("does not|ot ranked|o value|Not proven|times as|…", line))
     line = line.replace("at least ", ">")
-    words = re.sub(r" 99 %(?= within)| for 99 %|, or \S+ times| The order.*| Reaching.*|sent from \S+", "", line)
+    words = re.sub(r" 99 %(?= within)| for 99 %|, or \S+ times| Not proven.*| But with .*|(?<=not reach) 99 %|sent from \S+", "", line)
     named, ranked, is_ranked = [], [], True
     for clause in re.split("[;.] ", words.replace("; …", "")):
         names = re.findall("design-.", clause) or list(cells)
         named += names
-        is_short = re.search("stays? at|run at", clause)
+        is_short = re.search("do(es)? not", clause)
         is_ranked &= not (is_short or re.search("ot ranked|o value", clause))
         values = re.findall(rf">?{NUMBER}[*#]*", clause)
         for name in names:
-            cell = shares[name] if is_short else cells[name]
+            cell = cells[name]
             assert values == ([cell] if VALUE.fullmatch(cell) else []), (clause, cell)
             assert bool(is_short) == (cells[name] == "–"), clause
         if is_ranked:
@@ -58,7 +58,7 @@ def check_line(label, line, cells, shares):
 def check_answer(document):
     answer = read(document)
     name = answer.table.headings.index("variant")
-    columns = [name + 1, *range(name + 3, len(answer.table.headings))]
+    columns = [i for i, heading in enumerate(answer.table.headings) if i > name and not heading.startswith("diff")]
     (point,) = answer.points
     title = point.title.replace(" no ", " 0 % ")
     rows = [[cell.replace("!", "") for cell in row] for row in answer.table.rows if not name or f" {row[0]}" in title]
@@ -70,10 +70,11 @@ def check_answer(document):
         label = next(label for start, label in LABELS.items() if heading.startswith(start))
         cells = {row[name]: row[column] for row in rows}
         if label in lines:
-            check_line(label, lines.pop(label), cells, {row[name]: row[name + 1] for row in rows})
+            check_line(label, lines.pop(label), cells)
         else:
             is_subject = any(block.title.lower().startswith(heading.partition(" (")[0]) for block in answer.blocks)
-            assert is_subject or all(not re.search("[1-9]", cell) for cell in cells.values()), heading
+            are_equal = len({cell.strip(">*") for cell in cells.values() if re.search("[0-9–]", cell)}) < 2
+            assert is_subject or are_equal or all(not re.search("[1-9]", cell) for cell in cells.values()), heading
     assert not lines, lines
 
 
@@ -81,6 +82,9 @@ def check_differences(document):
     """The first detailed table has the same differences, unless there are none."""
     overview = read(document).table
     column = overview.headings.index("variant") + 2
+    if not overview.headings[column].startswith("diff"):
+        return
+
     cells = [row[column] for row in overview.rows if row[column] != "baseline"]
     if not re.search(r"^\*\*Delivery ratio", document, re.M) or "sent after the failure" in document:
         return

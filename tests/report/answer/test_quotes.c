@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The subject of the answer, and which other columns it quotes at which point, for invented results. */
 #include "report/answer/answered.h"
+#include "report/answer/quote_private.h"
 
 #define COST(bytes) "; bytes_per_byte: " #bytes "/1;"
 #define HOPS(count) "; hops_max: " #count ";"
@@ -20,7 +21,7 @@ static void the_subject_is_what_the_scenario_cares_about(void)
 #define OF_200(count) "delivery_ratio: " #count "/200; histogram latency: 10e6*" #count
 #define GROWING AT(a, 4) ALL HOPS(1) WORST(20) AT(a, 5) STOPS_AT(90, 30) HOPS(2) WORST(30)
     static const Described rows[] = {
-        { GROWING, "Delivered, by nodes from 4 to 5: falls from 100.0 % to 90.0 %; *. With nodes = 5, *" },
+        { GROWING, "Delivered, by nodes from 4 to 5: falls from 100.0 % to 90.0 %; *" },
         { PLOT(overlay.nodes, hops_max) GROWING, "*hops*, by nodes from 4 to 5: rises from 1 to 2*" },
         { PLOT(overlay.nodes, bars(hops_max)) GROWING, "*hops*, by nodes from 4 to 5: rises from 1 to 2*" },
         { PLOT(time, available) GROWING, "Delivered, *" },
@@ -44,7 +45,7 @@ static void the_subject_is_what_the_scenario_cares_about(void)
         { AT(a, 4) OF_200(197) AT(a, 5) OF_200(196), "Time to 50 %, *" },
         { AT(a, 4) OF_200(198) AT(a, 5) OF_200(197), "Delivered, *; at least 99 % at nodes = 4.*" },
         { ALL COST(1) "row b" REACHES(30, 40) COST(2), "The answer, the best first: Delivery * Speed * Tail * Cost *" },
-        { AT(a, 4) ALL COST(1) AT(a, 5) ALL COST(2), "Time to 99 %, *" },
+        { AT(a, 4) ALL COST(1) AT(a, 5) ALL COST(1), "Time to 99 %, *" },
         { SENDERS AT(a, 4) COMPLETE(1, 1) AT(a, 5) COMPLETE(0.9, 0.8),
           "one*, by nodes * to 90.0 %* two*, by nodes * to 80.0 %*" },
         { "[plot p]; x = cdf(degree)" ALL "row b" ALL, "The answer, the best first: Delivery *" },
@@ -86,9 +87,8 @@ static void a_line_must_say_something(void)
         { PLOT(variant, hops_max) ALL HOPS(1) COST(1) "row b" ALL HOPS(2) COST(2), "* Cost *" },
         { PLOT(variant, hops_max) ALL HOPS(1) "row b" ALL HOPS(2), "!*Delivery*" },
         { PLOT(variant, hops_max) STOPS_AT(99, 10) HOPS(1) "row b" ALL HOPS(2), "* Delivery *" },
-        { AT(a, 4) ALL AT(a, 5) REACHES(30, 40),
-          "* With nodes = 5, delivered is 100.0 % and time to 50 % is 30.0 ms." },
-        { AT(a, 4) ALL AT(a, 5) STOPS_AT(90, 30), "* With nodes = 5, time to 50 % is 30.0 ms." },
+        { AT(a, 4) ALL AT(a, 5) REACHES(30, 40), "* Time to 50 %: rises from 10.0 ms to 30.0 ms." },
+        { AT(a, 4) ALL AT(a, 5) STOPS_AT(90, 30), "* Time to 50 %: rises from 10.0 ms to 30.0 ms. *" },
         { ALL "interruption_ms: 20; row b" REACHES(30, 40) "interruption_ms: 40", "!*Interruption*" },
         { ALL "interruption_ms: 20; row b" REACHES(30, 40) "interruption_ms: 50", "* Interruption *" },
         { PLOT(variant, hops_max) ALL HOPS(1) "row b" REACHES(30, 40) HOPS(2),
@@ -112,18 +112,26 @@ static void beside_a_chosen_subject_a_value_differs_by_a_third(void)
         { BESIDE(hops_max, ALL HOPS(1), STOPS_AT(98, 10) HOPS(1)), "* Delivery a * Tail a *" },
         { BESIDE(hops_max, ALL HOPS(1), REACHES(10, 40) HOPS(1)), "Other results, the best first: Tail a *" },
         { BESIDE(latency_max_ms, ALL WORST(21), REACHES(30, 40) WORST(41)), "" },
-        { BESIDE(latency_max_ms, ALL WORST(21) COST(1), ALL WORST(41) COST(2)), "* Cost *" },
+        { BESIDE(latency_max_ms, ALL WORST(21) COST(1), ALL WORST(41) COST(2)), "* Cheapest *" },
         { BESIDE(interruption_ms, ALL "interruption_ms: 5", REACHES(30, 40) "interruption_ms: 5"), "* Speed *" },
         { ALL
           "delivery_ratio_all: 1; row b" STOPS_AT(90, 10) "delivery_ratio_all: 0.8" GOAL(delivery_ratio_all, ge, 0.9),
           "!*Delivery*" },
         { ALL "row b" REACHES(30, 40) GOAL(delivery_ratio, ge, 0.9), "* Speed *" },
         { ASK("hops_max") ALL HOPS(1) WORST(5) "row b" ALL HOPS(1) WORST(5) GOAL(latency_max_ms, le, 9), "*hops*" },
-        { ALONG(ALL COST(3), ALL COST(4)), "!*bytes*" },
-        { ALONG(ALL COST(3), ALL COST(4.1)), "* With nodes = 5, bytes per byte is 4.10." },
+        { ALONG(ALL COST(3), ALL COST(3.2)), "!*ytes*" },
+        { ALONG(ALL COST(3), ALL COST(4.1)), "* Bytes per byte: rises from 3.00 to 4.10." },
     };
     EACH_ROW (row, rows)
         check_description(row, describe_answer);
+}
+
+static void describe_point(Samples *samples, GString *out)
+{
+    g_autoptr(Overview) overview = overview_of(samples);
+    g_autoptr(GArray) rows = answer_select_point(overview).rows;
+    g_autofree char *phrase = study_row_phrase(samples, group_row(rows, 0));
+    g_string_append(out, phrase);
 }
 
 static void the_other_columns_stand_at_one_point(void)
@@ -134,37 +142,35 @@ static void the_other_columns_stand_at_one_point(void)
 #define UP_TO_5 GOAL(hops_max, le, 5)
 #define DAMAGE(loss, count) "; row a {\"network.loss\": " #loss ", \"failure.f.count\": " #count "};"
     static const Described rows[] = {
-        { THREE(AT, ALL HOPS(1), ALL HOPS(2), ALL HOPS(9)) UP_TO_5, "With nodes = 2, *" },
-        { THREE(AT, ALL HOPS(9), ALL HOPS(2), ALL HOPS(1)) UP_TO_5, "With nodes = 2, *" },
-        { THREE(AT, ALL HOPS(1), ALL HOPS(9), ALL HOPS(9)) UP_TO_5, "With nodes = 1, *" },
-        { THREE(AT, ALL WORST(1), STOPS_AT(60, 1) WORST(2), ALL WORST(9)) GOAL(latency_max_ms, le, 5),
-          "With nodes = 2, *" },
-        { GOSSIP THREE(FANOUT, ALL HOPS(2), ALL HOPS(1), ALL HOPS(3)) UP_TO_5, "With fanout = 2, *" },
-        { GOSSIP THREE(FANOUT, STOPS_AT(60, 1), ALL, ALL), "* With fanout = 2, *" },
+        { THREE(AT, ALL HOPS(1), ALL HOPS(2), ALL HOPS(9)) UP_TO_5, "nodes = 2" },
+        { THREE(AT, ALL HOPS(9), ALL HOPS(2), ALL HOPS(1)) UP_TO_5, "nodes = 2" },
+        { THREE(AT, ALL HOPS(1), ALL HOPS(9), ALL HOPS(9)) UP_TO_5, "nodes = 1" },
+        { THREE(AT, ALL WORST(1), STOPS_AT(60, 1) WORST(2), ALL WORST(9)) GOAL(latency_max_ms, le, 5), "nodes = 2" },
+        { GOSSIP THREE(FANOUT, ALL HOPS(2), ALL HOPS(1), ALL HOPS(3)) UP_TO_5, "fanout = 2" },
+        { GOSSIP THREE(FANOUT, STOPS_AT(60, 1), ALL, ALL), "fanout = 2" },
         { GOSSIP THREE(FANOUT, STOPS_AT(60, 1) HOPS(1), STOPS_AT(70, 1) HOPS(1), STOPS_AT(50, 1) HOPS(1)) UP_TO_5,
-          "With fanout = 2, *" },
-        { THREE(AT, ALL, STOPS_AT(50, 1), STOPS_AT(70, 1)), "* With nodes = 2, *" },
-        { THREE(AT, STOPS_AT(70, 1), STOPS_AT(49, 1), ALL), "* With nodes = 1, *" },
-        { THREE(AT, STOPS_AT(70, 1), STOPS_AT(70, 1), ALL), "* With nodes = 2, *" },
-        { THREE(AT, STOPS_AT(30, 1), STOPS_AT(10, 1), STOPS_AT(20, 1)), "* With nodes = 3, *" },
-        { THREE(AT, UNSHARED(2), UNSHARED(1), UNSHARED(3)), "* With nodes = 3, *" },
-        { AT(a, 4) STOPS_AT(80, 1) AT(a, 5) STOPS_AT(60, 1) AT(b, 4) ALL AT(b, 5) STOPS_AT(40, 1),
-          "* With nodes = 4, the best first: Speed *" },
+          "fanout = 2" },
+        { THREE(AT, ALL, STOPS_AT(50, 1), STOPS_AT(70, 1)), "nodes = 2" },
+        { THREE(AT, STOPS_AT(70, 1), STOPS_AT(49, 1), ALL), "nodes = 1" },
+        { THREE(AT, STOPS_AT(70, 1), STOPS_AT(70, 1), ALL), "nodes = 2" },
+        { THREE(AT, STOPS_AT(30, 1), STOPS_AT(10, 1), STOPS_AT(20, 1)), "nodes = 3" },
+        { THREE(AT, UNSHARED(2), UNSHARED(1), UNSHARED(3)), "nodes = 3" },
+        { AT(a, 4) STOPS_AT(80, 1) AT(a, 5) STOPS_AT(60, 1) AT(b, 4) ALL AT(b, 5) STOPS_AT(40, 1), "nodes = 4" },
         { LOSS(a, 4, 0) ALL LOSS(a, 4, 0.1) STOPS_AT(60, 1) LOSS(a, 5, 0) STOPS_AT(70, 1) LOSS(a, 5, 0.1) ALL,
-          "* With nodes = 4 and 10 % of the messages lost, *" },
+          "nodes = 4 and 10 % of the messages lost" },
         { GOSSIP FANOUT_AT(1, 4) STOPS_AT(50, 1) FANOUT_AT(1, 5) STOPS_AT(60, 1) FANOUT_AT(2, 4) STOPS_AT(70, 1)
               FANOUT_AT(2, 5) STOPS_AT(80, 1),
-          "* With fanout = 2 and nodes = 4, *" },
-        { ASK("bytes_per_byte, messages") GOSSIP THREE(FANOUT, SENDS(3), SENDS(2), SENDS(1)), "* With fanout = 1, *" },
-        { FANOUT_AT(1, 4) ALL FANOUT_AT(1, 5) STOPS_AT(60, 1), "* With nodes = 5, *" },
+          "fanout = 2 and nodes = 4" },
+        { ASK("bytes_per_byte, messages") GOSSIP THREE(FANOUT, SENDS(3), SENDS(2), SENDS(1)), "fanout = 1" },
+        { FANOUT_AT(1, 4) ALL FANOUT_AT(1, 5) STOPS_AT(60, 1), "nodes = 5" },
         { GOSSIP FANOUT_AT(1, 4) STOPS_AT(60, 1) FANOUT_AT(2, 4) ALL FANOUT_AT(1, 5) STOPS_AT(70, 1) FANOUT_AT(2, 5)
               STOPS_AT(70, 1),
-          "* With fanout = 2 and nodes = 4, *" },
+          "fanout = 2 and nodes = 4" },
         { DAMAGE(0, 0) ALL DAMAGE(0, 2) STOPS_AT(60, 1) DAMAGE(0.1, 0) ALL DAMAGE(0.1, 2) ALL,
-          "* With no messages lost and * = 2, *" },
+          "no messages lost and * = 2" },
     };
     EACH_ROW (row, rows)
-        check_description(row, describe_answer);
+        check_description(row, describe_point);
 }
 
 static void series_with_different_points_get_a_sentence_each(void)
@@ -199,12 +205,12 @@ static void swept_words_get_a_line_each(void)
         { ASK("latency_mean_ms") WORDS(MEAN(10), MEAN(12)),
           "Mean latency, the best first: overlay = ring a 10.0 ms; b 12.0 ms. overlay = star both 12.0 ms." },
         { ASK("latency_mean_ms") WORDS("latency_mean_ms: 10", "latency_mean_ms: 12"),
-          "* The runs are too few for a test, so the order in each line may be chance." },
+          "* Not proven: the order in \"*\". Use *" },
         { ASK("latency_mean_ms") KIND(a, ring) MEAN(10) KIND(a, star) MEAN(12),
           "Mean latency: overlay = ring 10.0 ms overlay = star 12.0 ms" },
         { ASK("latency_mean_ms, latency_max_ms, hops_max") "latency_mean_ms: 1" WORST(2)
               HOPS(1) "row b; latency_mean_ms: 3" WORST(4) HOPS(2),
-          "* too few for a test, so the order in Time and Result may be chance." },
+          "* Not proven: the order in Time and Result. Use *" },
         { WORDS(ALL OVERLOADED, ALL OVERLOADED), "Time to 99 %, * both need at least 20.0 ms. overlay = star *" },
     };
     EACH_ROW (row, rows)

@@ -30,19 +30,19 @@ static void neighbors_are_tested(void)
 #define FOUR_AHEAD MEAN(1) "row b" MEAN(2) "row c" MEAN(3) "row d" MEAN(4)
 #define CARELESS "; latency_mean_ms: 1 1 1 1 96;"
     static const Described rows[] = {
-        { LATENCY ABOUT_20 "row b" ABOUT_22, "*: a has 20.0 ms; b 22.0 ms. The order of a and b may be chance." },
+        { LATENCY ABOUT_20 "row b" ABOUT_22,
+          "*: a has 20.0 ms; b 22.0 ms. Not proven: the order of a and b in Time. Use more *" },
         { LATENCY MEAN(10) "row b" MEAN(12), "*: a has 10.0 ms; b 12.0 ms." },
-        { LATENCY "latency_mean_ms: 10*4; row b; latency_mean_ms: 12*4",
-          "* b 12.0 ms. The runs are too few for a test*" },
+        { LATENCY "latency_mean_ms: 10*4; row b; latency_mean_ms: 12*4", "* b 12.0 ms. Not proven: the order in *" },
         { LATENCY ABOUT_20 "row b; latency_mean_ms: 21 12 33; row c; latency_mean_ms: 32 23 14",
-          "* The order of a and b, and of b and c may be chance." },
-        { LATENCY FOUR_AHEAD "row e" MEAN(19) "row f" CARELESS "row g" MEAN(20), "!*chance*" },
-        { LATENCY FOUR_AHEAD "row e" MEAN(20) "row f" CARELESS "row g" MEAN(21), "!*chance*" },
+          "* Not proven: the order of a and b in Time; the order of b and c in Time.*" },
+        { LATENCY FOUR_AHEAD "row e" MEAN(19) "row f" CARELESS "row g" MEAN(20), "!*the order of*" },
+        { LATENCY FOUR_AHEAD "row e" MEAN(20) "row f" CARELESS "row g" MEAN(21), "!*the order of*" },
 
         /* The differences 3, 4 and 6 give p = 0.04, which counts only without a third variant. */
-        { LATENCY ABOUT_20 "row b; latency_mean_ms: 13 24 36", "!*chance*" },
+        { LATENCY ABOUT_20 "row b; latency_mean_ms: 13 24 36", "!*the order of*" },
         { LATENCY ABOUT_20 "row b; latency_mean_ms: 13 24 36; row c; latency_mean_ms: 130 20 300",
-          "* The order of a and b*" },
+          "* the order of a and b*" },
     };
     EACH_ROW (row, rows)
         check_description(row, describe_answer);
@@ -101,16 +101,16 @@ static void a_level_that_is_not_reached_gives_no_order(void)
 #define RANDOM_ALL "; delivery_ratio: 10/10*5; histogram latency: " FIVE_TIMES("10e6*10")
 #define PLANNED "; work_planned: 10;"
     static const Described rows[] = {
-        { ALL "row b" STOPS_AT(70, 10), "* Tail a reaches 99 % within 20.0 ms; b stays at 70.0 %." },
-        { ALL "row b" STOPS_AT(70, 10) PENDING, "* Tail a * b ends the run at >70.0 %." },
+        { ALL "row b" STOPS_AT(70, 10), "* Tail a reaches 99 % within 20.0 ms; b does not." },
+        { ALL "row b" STOPS_AT(70, 10) PENDING, "* Tail a * b does not by the end." },
         { ALL "row b" STOPS_AT(30, 10) "row c" STOPS_AT(40, 10),
-          "* Speed a reaches half of them within 10.0 ms; c never reaches half, and stays at 40.0 %; b stays at 30.0 %. *" },
+          "* Speed a reaches half of them within 10.0 ms; c and b do not. *" },
         { ALL "row b" STOPS_AT(30, 10) PENDING, "!*never*" },
-        { "[network]; loss = 1 %" RANDOM_ALL "row b" STOPS_AT(70, 10), "* Reaching 99 % is not proven for a.*" },
+        { "[network]; loss = 1 %" RANDOM_ALL "row b" STOPS_AT(70, 10), "* 99 % for a in Tail.*" },
         { "[network]; loss = 1 %" RANDOM_ALL "row b" RANDOM_ALL, "!*Reaching*" },
         { "delivery_ratio: 99/100; histogram latency: 10e6*99" EXACT "row b" STOPS_AT(70, 10), "!*Reaching*" },
         { "[network]; loss = 1 %" RANDOM_ALL FOUR(x, RANDOM_ALL) "row y" RANDOM_ALL "row z" STOPS_AT(70, 10),
-          "* is not proven for a, x1, x2, x3 and x4.*" },
+          "* 99 % for a, x1, x2, x3 and x4 in Tail.*" },
         { PLANNED "completed_ratio: 9/10; work_completed: 9; work_unfinished: 1; row b" PLANNED
                   "completed_ratio: 10/10",
           "* a 90.0 %. The rest is still in progress.*" },
@@ -127,9 +127,10 @@ static void a_lead_in_the_tail_needs_a_share_that_is_near_the_level(void)
 #define HALF(ms) "; delivery_ratio: 1/2*5; histogram latency: " FIVE_TIMES(#ms "e6")
     static const Described rows[] = {
         /* Without a miss among n trials, the interval begins near 1 - 3.7 / n. */
-        { LOSSY RUNS(4, 10) "row b" RUNS(4, 12), "* b within 12.0 ms. Tail * The order of a and b may be chance." },
-        { LOSSY RUNS(40, 10) "row b" RUNS(40, 12), "!*chance*" },
-        { LOSSY HALF(10) "row b" HALF(12), "!*chance*" },
+        { LOSSY RUNS(4, 10) "row b" RUNS(4, 12),
+          "* b within 12.0 ms. Tail * Not proven: the order of a and b in Tail.*" },
+        { LOSSY RUNS(40, 10) "row b" RUNS(40, 12), "!*the order of*" },
+        { LOSSY HALF(10) "row b" HALF(12), "!*the order of*" },
     };
     EACH_ROW (row, rows)
         check_description(row, describe_answer);

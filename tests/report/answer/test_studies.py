@@ -59,7 +59,7 @@ def sizes():
     lines = study("call-or-queue")
     equal(list(lines), ["Completed", "Speed", "Tail", "Duplicates"],
           "the throughput does not repeat the completed share")
-    has(lines["Tail"], r"^queue .* 9,\d\d\d ms; rpc ends the run at 8\d", "10 s of 60 are delayed, or fail")
+    has(lines["Tail"], r"^queue .* 9,\d\d\d ms; rpc does not by the end", "10 s of 60 are delayed, or fail")
 
     lines = study("crossing-curves")
     equal([lines[label].split()[0] for label in ("Speed", "Tail", "Delivery")], ["tree", "mesh", "tree"],
@@ -118,7 +118,7 @@ def swept_values():
     # Each level of 13 nodes takes 10 ms, and 4 ms for each child.
     tree = ("[network] upload = 2 Mbit/s; [overlay] kind = kary-tree; nodes = 13; [protocol] kind = tree; "
             "[scenario] answer = latency_max_ms; [sweep] overlay.arity = 1, 3, 12")
-    equal(course(tree), "goes from 168 ms to 58.0 ms; best at children = 3 (44.0 ms)",
+    equal(course(tree), "best at children = 3 (44.0 ms); goes from 168 ms to 58.0 ms",
           "a best setting between the ends")
     equal(course(tree.replace("2 Mbit/s", "unlimited")), "falls from 120 ms to 10.0 ms; best at children = 12",
           "or at one of them")
@@ -355,7 +355,7 @@ def values_without_rank():
 
     lines = lines_of(by_hand("[workload w] publications = 40; [variant lossy] network.loss = 30 %; [variant full] "
                              "network.upload = 6 kbit/s"))
-    has(lines["Tail"], "full needs at least .* for 99 %; lossy stays at",
+    has(lines["Tail"], "full needs at least .* for 99 %; lossy does not",
         "a lower bound precedes a share that is not reached")
 
     lines = changed("slow-leaf", "299..299", "290..299")
@@ -376,7 +376,7 @@ def pending():
     longer = lines_of(by_hand(lines + "30 s"))
     has(longer["Speed"], r"^chain .* 5\.00 s; star", "a longer run shows the order")
     has(longer["Cost"], r"^both .* 1\.00 ", "and that each receiver gets one copy in both")
-    has(lines_of(by_hand(lines + "16 s"))["Tail"], r"^star .*\. Not ranked .*chain ends the run",
+    has(lines_of(by_hand(lines + "16 s"))["Tail"], r"^star .*\. Not ranked .*chain does not by the end",
         "a share that is still rising is not placed behind another")
 
     answer = by_hand("[scenario] duration = 10 s; [variant ring] overlay.kind = ring; "
@@ -403,29 +403,29 @@ def columns():
 
 
 def chance():
-    equal(read(markdown("one-run")).text.count("too few"), 1, "one run allows no test")
-    check("chance" not in read(markdown("exact")).text, "an exact one needs none")
+    equal(read(markdown("one-run")).text.count("Not proven: the order in"), 1, "one run allows no test")
+    check("Not proven" not in read(markdown("exact")).text, "an exact one needs none")
 
     answer = read(markdown("twins"))
-    has(lines_of(answer)["Speed"], "never reaches half, and stays at .* 50 % is not proven",
+    has(lines_of(answer)["Speed"], "does not.* Not proven: 50 % for",
         "only one twin reaches half")
     check(answer.table.rows[1][2].endswith("?") and not answer.conditions, "and the table doubts it too")
 
     answer = by_hand("[scenario] replications = 3; [overlay] kind = star; [variant a] [variant b] "
                      "[variant c] network.loss = 5 %")
-    has(lines_of(answer)["Delivery"], "order of a, b and c may be", "a doubt names all variants of a tie")
+    has(lines_of(answer)["Delivery"], "order of a, b and c", "a doubt names all variants of a tie")
 
 
 def rare_outages():
     lines = study("rare-outage")
-    has(lines["Tail"], "^tree .* may be chance", "runs that lack a rare outage prove no lead in the tail")
-    check("chance" not in lines["Speed"] + lines["Cost"], "but in speed and cost", lines)
+    has(lines["Tail"], "^tree .* the order of", "runs that lack a rare outage prove no lead in the tail")
+    check("Not proven" not in lines["Speed"] + lines["Cost"], "but in speed and cost", lines)
 
     lines = changed("rare-outage", "degree = 3", "degree = 8")
-    has(lines["Tail"], "^mesh (?!.*chance)", "and a lead over the variant that lacks it")
+    has(lines["Tail"], "^mesh (?!.*the order)", "and a lead over the variant that lacks it")
 
     lines = study("one-split")
-    check("chance" in lines["Delivery"] and "order" not in lines["Tail"], "a variant below 99 % is in no order", lines)
+    check("the order" in lines["Delivery"] and "order" not in lines["Tail"], "a variant below 99 % is in no order", lines)
 
 
 def verdict(name, metric):
@@ -434,7 +434,7 @@ def verdict(name, metric):
 
 def percentiles():
     lines = study("small-group")
-    check(all(re.search("^both|chance", lines[label]) for label in ("Speed", "Tail")), "equal runs: no order", lines)
+    check(all("the order" in lines.get(label, "the order") for label in ("Speed", "Tail")), "equal runs: no order", lines)
     equal(verdict("small-group", "latency_p99_ms"), "unclear", "nor has their 99th percentile")
 
     lines = changed("small-group", "[scenario]", "[scenario]\nanswer = latency_p99_ms")

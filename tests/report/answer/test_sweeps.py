@@ -16,7 +16,7 @@ from sweep_claims import (KEYS, SCALES, Study, best_places, leaders, named, read
 RUNS = 6
 T_SIGNIFICANT = 2.571  # Student's t for 5 % and five degrees of freedom
 T_CERTAIN = 12  # p < 0.0001, which no correction for the tests of these studies undoes
-INNER_BEST = rf"; best [^;(]*\(({NUMBER})"      # a best value between the ends
+INNER_BEST = rf"^best [^;(]*\(({NUMBER})"      # a best value between the ends
 seen = collections.Counter()
 
 
@@ -59,7 +59,7 @@ def check_ends(line, results, along):
         assert all(shows(level[1], results.mean(values)) for values in along.values())
         return
 
-    verb, low, high = re.match(rf"(\w+) from ({NUMBER})(?: %)? to ({NUMBER})", line).groups()
+    verb, low, high = re.search(rf"(rises|falls|goes) from ({NUMBER})(?: %)? to ({NUMBER})", line).groups()
     assert shows(low, results.mean(first)) and shows(high, results.mean(last))
     if re.search(INNER_BEST, line):
         assert verb == "goes"
@@ -69,7 +69,7 @@ def check_ends(line, results, along):
         is_sure = (results.beats(first, last) or results.beats(last, first)) and not (ends & {*best} and ends & {*ties})
         seen[verb] += 1
         assert verb == ("goes" if not is_sure else "rises" if sum(last) > sum(first) else "falls")
-        assert (verb == "goes") == ("may be chance" in line)
+        assert (verb == "goes") == ("Not proven" in line)
 
 
 def check_best(line, results, along):
@@ -99,9 +99,10 @@ def check_first_enough(line, results, along):
     assert (places(said[1], study.values) if said else []) == (enough if is_due else [])
 
 
-def check_goal(line, results, series):
+def check_goal(block, name, results):
+    series = named(name)
     study, along = results.study, results.along(series)
-    found = stretches(line, study)
+    found = stretches(block, name, study)
     assert [place for stretch in found for place in stretch.places] == study.values
 
     def meets(value):
@@ -135,11 +136,14 @@ def check_leads(block, results):
 
 
 def check_costs(answer, results):
-    """The other columns are quoted in three forms."""
+    """The other columns are quoted in four forms."""
     quoted = [(named(point), value) for point, value in
               re.findall(rf"With ([^:.]*?), (?:[a-z]+ [^:=]*? )?bytes per byte is ({NUMBER})", answer.text)]
+    for first, last in re.findall(rf"Bytes per byte: [^:]*?s from ({NUMBER}) to ({NUMBER})", answer.text):
+        quoted += [(results.study.row({}, results.study.values[0]), first),
+                   (results.study.row({}, results.study.values[-1]), last)]
     for point in answer.points:
-        for clause in dict(point.lines).get("Cost", "").partition(" The order")[0].split("; "):
+        for clause in re.split(" Not proven| But with", dict(point.lines).get("Cost", ""))[0].split("; "):
             quoted += [({**named(point.title), "variant": name}, re.search(NUMBER, clause)[0])
                        for name in re.findall("alpha|beta|gamma", clause)]
     for block in answer.blocks[1:]:
@@ -159,7 +163,7 @@ def check_answer(answer, results, form):
 
     for name, line in block.lines.items():
         if form == "goal":
-            check_goal(line, results, named(name))
+            check_goal(block, name, results)
             continue
         for check_line in check_ends, check_best, check_first_enough:
             check_line(line, results, results.along(named(name)))

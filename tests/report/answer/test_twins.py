@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Variants that differ only in the names of their failures seldom get an order without "may be chance"."""
+"""Variants that differ only in the names of their failures seldom get an order without a doubt."""
 import collections
 import re
 
@@ -28,8 +28,8 @@ def twins(names, failure):
 def claims_order(line):
     """True if two neighbors have different values, and no doubt.  The line Delivery tests those without a time."""
     clauses = re.split(r"\. ", line)[0].split("; ")
-    neighbors = sum("stay" not in clause for clause in clauses[:-1])
-    doubts = len(re.findall(r"of \w(?:, \w)? and \w|is not proven", line))
+    neighbors = sum(" not" not in clause for clause in clauses[:-1])
+    doubts = len(re.findall(r"of \w(?:, \w)? and \w|% for", line))
     return not line.startswith("no") and neighbors > doubts
 
 

@@ -4,6 +4,8 @@ import collections
 import math
 import re
 
+from report.answer.answer_reader import doubted
+
 SUBJECTS = ("Delivery", "Completed", "Speed", "Tail", "Interruption", "Cost")
 SHARES = ("Delivery", "Completed")
 MARGIN = 1.05  # by which the order of two times or costs must be wrong
@@ -13,7 +15,7 @@ Line = collections.namedtuple("Line", "ties doubts bounds")
 Order = collections.namedtuple("Order", "subject ahead behind is_stated truth")
 
 
-def read_line(text, variants):
+def read_line(text, doubts, variants):
     def names(part):
         return [word for word in re.findall(r"[\w-]+", part) if word in variants]
 
@@ -21,12 +23,11 @@ def read_line(text, variants):
         return float(digits.replace(",", ""))
 
     def value(part):
-        if re.search(r"stays? at|the run at", part):
+        if re.search(r"do(es)? not", part):
             return math.inf
         return number(re.search(r" (\d[\d,]*(\.\d+)?)", part.replace(" 99 % within", ""))[1])
 
-    text, _, unproven = text.partition(" Reaching ")
-    text, _, doubts = text.partition(" The order of ")
+    text = text.partition(" But with ")[0]
     ranked, unranked = (re.split(r"[Nn]ot ranked|[Nn]o value", text, maxsplit=1) + [""])[:2]
     ties = [Tie(names(part), value(part)) for part in ranked.split("; ") if names(part)]
     bounds = {name: number(digits) for part, digits in re.findall(r"([^;:]+)(?:>|at least )([\d,]+\.?\d*)", unranked)
@@ -34,15 +35,17 @@ def read_line(text, variants):
 
     # A variant that reaches the level leads those that do not, unless the line doubts that it does.
     short = [name for tie in ties if tie.value == math.inf for name in tie.names]
-    doubted = [names(part) for part in doubts.split(" of ")] + [[name, *short] for name in names(unproven)]
-    return Line(ties, doubted, bounds)
+    groups = [names(what) for what in doubts if what.startswith("the order of")]
+    groups += [[name, *short] for what in doubts if "% for " in what for name in names(what)]
+    return Line(ties, groups, bounds)
 
 
 def read_answer(screen, variants):
     """Returns a Line for each subject."""
     answer = screen.partition("the best first:\n")[2].split("\n\n")[0]
     fields = [field.split() for field in re.split(r"\n(?=\S)", answer)]
-    return {words[0]: read_line(" ".join(words[1:]), variants) for words in fields if words and words[0] in SUBJECTS}
+    return {words[0]: read_line(" ".join(words[1:]), doubted(screen, words[0]), variants)
+            for words in fields if words and words[0] in SUBJECTS}
 
 
 def is_doubted(line, ahead, behind):

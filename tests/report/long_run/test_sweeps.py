@@ -36,7 +36,7 @@ def claims(block, study, long):
         yield from (("best", beats(along[best[0]], along[place]))
                     for place in along if best and place not in best + ties)
 
-        for stretch in stretches(line, study):
+        for stretch in stretches(block, name, study):
             side = study.sign * (1 if stretch.is_met else -1)
             yield from (("goal", truth([side * (value - study.limit) for value in along[place]]))
                         for place in stretch.places if place not in stretch.unproven)

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The lines on goals, for invented results. */
 #include "core/fault.h"
+#include "report/answer/doubts.h"
 #include "report/described.h"
 #include "report/judge/goal_rows.h"
 #include "report/summary/goal_sentence.h"
@@ -46,6 +47,7 @@ static void describe(Samples *samples, GString *out)
 
     g_autoptr(Document) document = document_new();
     goals_add_sentence(document, samples, verdicts, false);
+    doubts_state_of_goals(document, samples);
     g_autofree char *screen = document_terminal(document, SCREEN_WIDTH, false);
     g_autoptr(GRegex) blanks = g_regex_new("\\s+", 0, 0, NULL);
     g_autofree char *line = g_regex_replace_literal(blanks, screen, -1, 0, " ", 0, NULL);
@@ -77,11 +79,11 @@ static void only_limits_on_the_better_side_are_goals(void)
 static void the_interval_proves_a_hit_or_a_miss(void)
 {
     static const Described rows[] = {
-        { JUST_MET FAST, "*: met (98.0 ms; not proven)." },
-        { JUST_MISSED FAST, "*: not met (102 ms; not proven)." },
+        { JUST_MET FAST, "*: met (98.0 ms). Not proven: the verdict.*" },
+        { JUST_MISSED FAST, "*: not met (102 ms). Not proven: the verdict.*" },
         { MISSED FAST, "*: not met (103 ms)." },
-        { "latency_p99_ms: 5" FAST, "*: met (*; not proven)." },
-        { "latency_p99_ms: 500" FAST, "*: not met (*; not proven)." },
+        { "latency_p99_ms: 5" FAST, "*: met (*). Not proven: the verdict.*" },
+        { "latency_p99_ms: 500" FAST, "*: not met (*). Not proven: the verdict.*" },
         { "latency_p99_ms: 5" EXACT FAST, "*: met (5.00 ms)." },
         { "latency_p99_ms: 500" EXACT FAST, "*: not met (500 ms)." },
         { "fifo_violations: 0 1" GOAL(e, fifo_violations, le, 0), "*: not met (0.500)." },
@@ -89,9 +91,11 @@ static void the_interval_proves_a_hit_or_a_miss(void)
         { "outage_ms: 5*3; recovered_share: 1 0 1" GOAL(e, outage_ms, le, 9),
           "*: not met because the value is still growing (* ms)." },
         { "outage_ms: 50*3; recovered_share: 1 0 1" GOAL(e, outage_ms, le, 9), "*: not met (>50.0 ms)." },
-        { "delivery_gap_max_ms: 5 5; delivery_gap_open: 0 1" GOAL(e, delivery_gap_max_ms, le, 9), "*; not proven)." },
+        { "delivery_gap_max_ms: 5 5; delivery_gap_open: 0 1" GOAL(e, delivery_gap_max_ms, le, 9),
+          "*). Not proven: the verdict.*" },
         { "delivery_ratio: 10/100*30" GOAL(e, delivery_ratio, ge, 0.9), "*: not met (10.0 %)." },
-        { "delivery_ratio: 10/100*30" PENDING GOAL(e, delivery_ratio, ge, 0.9), "*: not met (*; not proven)." },
+        { "delivery_ratio: 10/100*30" PENDING GOAL(e, delivery_ratio, ge, 0.9),
+          "*: not met (*). Not proven: the verdict.*" },
         { "outage_ms: 9.001*3; recovered_share: 1 0 1" GOAL(e, outage_ms, le, 9), "*: not met (>9.001 ms)." },
         { MET "overloaded_nodes: 1*3" FAST, "*: met with a latency that is still growing (*97.0 ms; overloaded)." },
     };
@@ -110,7 +114,7 @@ static void random_runs_only_bound_the_rate_of_misses(void)
         { "row a; delivery_ratio: 9/9*100; row b; delivery_ratio: 9/9*10; row c; delivery_ratio: 8/9*5" ALL,
           "* c not met (88.9 %) A miss that none of the 10 runs *" },
         { "delivery_ratio: 9/9*10" EXACT ALL, "*: met (100.0 %)." },
-        { "delivery_ratio: 9/9" ALL, "*: met (*; not proven)." },
+        { "delivery_ratio: 9/9" ALL, "*: met (*). Not proven: the verdict.*" },
         { "delivery_ratio: 9/9 8/9" ALL, "*: not met (94.4 %)." },
         { "delivery_ratio: 9/9*10" GOAL(e, delivery_ratio, ge, 0.1), "*: met (100.0 %)." },
         { "delivery_ratio: 9/9*5" ALL, "* of the 5 runs * once in 2 runs." },
@@ -128,7 +132,7 @@ static void a_latency_names_the_share_that_it_covers(void)
         { MET "delivery_ratio: 0.982*3" FAST GOAL(e, delivery_ratio, ge, 0.5),
           "*: met (latency p99 97.0* ms, delivery ratio 98.2 %)." },
         { AT(a, 4) MET "delivery_ratio: 0.9*3" AT(a, 5) JUST_MET "delivery_ratio: 0.8*3" FAST,
-          "*: met throughout only for the 80.0 to 90.0 % that arrive (at worst 98.0* ms at nodes = 5; not proven at 5)." },
+          "*: met throughout only for the 80.0 to 90.0 % that arrive (at worst 98.0* ms at nodes = 5). Not proven: the verdict at 5.*" },
         { "completion_mean_ms: 5*3; completed_ratio: 0.5*3" GOAL(e, completion_mean_ms, le, 9),
           "*: met only for 50.0 % of the observations (*" },
     };
@@ -141,13 +145,13 @@ static void several_goals_get_one_verdict(void)
     static const Described rows[] = {
         { MET "messages: 5*3" FAST CHEAP,
           "The goals are a latency * and a value of less than *: met (latency p99 97.0 ms, \"messages*\" 5)." },
-        { JUST_MET "messages: 5*3" FAST CHEAP, "*: met (*; not proven)." },
-        { JUST_MET "messages: 5*3" CHEAP FAST, "*: met (*; not proven)." },
+        { JUST_MET "messages: 5*3" FAST CHEAP, "*: met (*). Not proven: the verdict.*" },
+        { JUST_MET "messages: 5*3" CHEAP FAST, "*: met (*). Not proven: the verdict.*" },
         { JUST_MET "messages: 2000*3" FAST CHEAP, "*: not met (\"messages*\" 2,000)." },
         { MISSED "messages: 2000*3" FAST CHEAP, "*: not met (latency p99 103 ms)." },
         { JUST_MISSED "messages: 2000*3" FAST CHEAP, "*: not met (\"messages*\" 2,000)." },
         { MET FAST GOAL(e, latency_p99_ms, lt, 50), "* of less than 50 ms: not met (latency p99 97.0 ms)." },
-        { JUST_MISSED "messages: 5*3" CHEAP FAST, "*: not met (latency p99 102 ms; not proven)." },
+        { JUST_MISSED "messages: 5*3" CHEAP FAST, "*: not met (latency p99 102 ms). Not proven: the verdict.*" },
     };
     EACH_ROW (row, rows)
         check_description(row, describe);
@@ -157,28 +161,29 @@ static void each_series_gets_its_borders(void)
 {
     static const Described rows[] = {
         { AT(a, 4) MET AT(a, 5) MET AT(a, 6) JUST_MET AT(a, 7) JUST_MISSED AT(a, 8) MISSED FAST,
-          "*. By nodes from 4 to 8: met up to nodes = 6 (98.0 ms; not proven at 6); not met from 7 on (102 ms; not proven "
-          "at 7)." },
+          "*. By nodes from 4 to 8: met up to nodes = 6 (98.0 ms); not met from 7 on (102 ms). "
+          "Not proven: the verdict at 6 and 7." },
         { AT(a, 9) MISSED AT(a, 4) MISSED AT(a, 5) MET AT(a, 7) MISSED AT(a, 6) MISSED AT(a, 8) MISSED FAST,
           "*: not met at nodes = 4 (103 ms); met at 5 (97.0 ms); not met from 6 on (103 ms)." },
         { AT(a, 4) MISSED AT(a, 5) MET AT(a, 6) JUST_MET AT(a, 7) MET AT(a, 8) MISSED FAST,
-          "*; met from 5 to 7 (at worst 98.0 ms at 6; not proven at 6); not met at 8 (103 ms)." },
+          "*; met from 5 to 7 (at worst 98.0 ms at 6); not met at 8 (103 ms). Not proven: the verdict at 6." },
         { AT(a, 4) MISSED AT(a, 5) JUST_MISSED AT(a, 6) MISSED FAST,
-          "*: not met (at best 102 ms at nodes = 5; not proven at 5)." },
+          "*: not met (at best 102 ms at nodes = 5). Not proven: the verdict at 5.*" },
         { AT(a, 4) JUST_MET AT(a, 5) JUST_MET AT(a, 6) JUST_MET FAST,
-          "*: met throughout (98.0 ms; not proven throughout)." },
+          "*: met throughout (98.0 ms). Not proven: the verdict throughout.*" },
         { SESSION(30) MET SESSION(10) MISSED SESSION(90) MET SESSION(20) MET FAST,
           "*By mean session from 10 s to 90 s: not met at 10 s (103 ms); met from 20 s on (97.0 ms)." },
         { SESSION(90) MET SESSION(30) MET SESSION(20) MISSED SESSION(10) MISSED FAST,
           "*By mean session from 90 s to 10 s: met down to 30 s (97.0 ms); not met from 20 s down (103 ms)." },
         { UPLOAD("unlimited") MET UPLOAD("5 Mbit/s") MET UPLOAD("2 Mbit/s") MISSED FAST,
           "*: upload* = 2 Mbit/s* not met (103 ms) upload* = 5 Mbit/s* met (97.0 ms) upload* = unlimited* met (97.0 ms)" },
-        { "row a;" MET "row b;" MISSED "row c;" MET FAST, "*: a met (97.0 ms) b not met (103 ms) c met (97.0 ms)" },
+        { "row a;" MET "row b;" MISSED "row c;" MET FAST, "*: a met (97.0 ms) c met (97.0 ms) b not met (103 ms)" },
         { "[variant b]; overlay.kind = ring; [variant a]; overlay.kind = kary-tree; [sweep]; overlay.arity = 2, 3" ARITY(
               a, 2) MET ARITY(a, 3) MISSED ARITY(b, 2) MET ARITY(b, 3) MET FAST,
           "*: a met at children = 2 (97.0 ms); not met at 3 (103 ms) b met throughout (97.0 ms)" },
         { FOUR(x, MISSED) "row w;" JUST_MISSED "row y;" MET "row z;" JUST_MET FAST,
-          "* x4 not met (103 ms) w not met (102 ms; not proven) y met (97.0 ms) z met (98.0 ms; not proven)" },
+          "*: y met (97.0 ms) z met (98.0 ms) * x4 not met (103 ms) w not met (102 ms) "
+          "Not proven: the verdict on w; the verdict on z." },
         { BOTH(4, 2) MISSED BOTH(4, 3) MISSED BOTH(5, 2) MISSED BOTH(5, 3) MET FAST,
           "*: children = 2 not met (103 ms) children = 3 not met at nodes = 4 (103 ms); met at 5 (97.0 ms)" },
         { BOTH(4, 2) MISSED BOTH(5, 3) MET FAST,
@@ -186,7 +191,7 @@ static void each_series_gets_its_borders(void)
         { BOTH(4, 2) MET BOTH(5, 2) MISSED FAST,
           "*. By nodes from 4 to 5: met at nodes = 4 (97.0 ms); not met at 5 (103 ms)." },
         { AT(a, 4) MET AT(a, 5) JUST_MISSED AT(b, 4) MET AT(b, 5) MET FAST,
-          "* 100 ms. By nodes from 4 to 5: a met at nodes = 4 (97.0 ms); not met at 5 (102 ms; not proven) b met *" },
+          "* 100 ms. By nodes from 4 to 5: a met at nodes = 4 (97.0 ms); not met at 5 (102 ms) b met * Not proven: the verdict on a at 5*" },
     };
     EACH_ROW (row, rows)
         check_description(row, describe);

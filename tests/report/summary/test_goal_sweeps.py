@@ -48,9 +48,8 @@ def edit(file, old, new):
     write(file, Path(file).read_text(encoding="utf-8").replace(old, new))
 
 
-def lines_on_goals():
-    """Returns the line of each variant."""
-    return read(text("compare", "out", "--format", "md")).blocks[0].lines
+def block_on_goals():
+    return read(text("compare", "out", "--format", "md")).blocks[0]
 
 
 def sentence_in(words):
@@ -84,16 +83,15 @@ def allowed(goals, metrics):
     return {("part" if in_part else "meet", "", all(proven for _, proven in verdicts.values()))}
 
 
-def verdicts_in(lines, values):
+def verdicts_in(block, values):
     """Returns all verdicts that the lines give to each variant and swept value."""
     said = collections.defaultdict(list)
-    for variant, line in lines.items():
+    for variant, line in block.lines.items():
+        unproven = places(block.unproven[variant], values) if variant in block.unproven else []
         for verdict, where, rest, inside in re.findall(STRETCH, line):
             kind = "miss" if verdict == "not met" else "part" if rest else "meet"
             name = next((words for words, _, _ in GOALS.values() if words in inside and kind == "miss"), "")
             covered = places(where, values)
-            _, has_doubt, doubt = inside.partition("not proven")
-            unproven = places(doubt, values) if doubt else covered if has_doubt else []
             for value in covered:
                 said[variant, value].append((kind, name, value not in unproven))
     return said
@@ -113,9 +111,9 @@ def generated_sweep(seed):
     done, results = results_of(scenario(seed, draw.choice((1, 4, 8, 8)), variants,
                                         f"failure.f.count = {', '.join(map(str, values))}", goals))
 
-    lines = lines_on_goals()
-    sentence = " ".join(lines.values())
-    said = verdicts_in(lines, sorted(values))
+    block = block_on_goals()
+    sentence = " ".join(block.lines.values())
+    said = verdicts_in(block, sorted(values))
     wanted = {(row["name"] if len(variants) > 1 else "", row["point"]["failure.f.count"]):
               allowed(goals, row["metrics"]) for row in results["variants"]}
     equal({row: len(verdicts) for row, verdicts in said.items()}, dict.fromkeys(wanted, 1),
@@ -129,7 +127,7 @@ def generated_sweep(seed):
     equal((done.returncode, all(goal["holds"] for goal in results["expectations"])), (0 if is_met else 3, is_met),
           "and with that of run")
     if is_met:
-        equal(all(goal["proven"] for goal in results["expectations"]), "not proven" not in sentence,
+        equal(all(goal["proven"] for goal in results["expectations"]), not block.unproven,
               "also on the proof")
 
 
@@ -137,14 +135,14 @@ def two_keys():
     goal = Goal("delivery_ratio", "ge", 0.8)
     sweep = "failure.f.count = 0, 3, 9\nnetwork.loss = 0, 5 %"
     done, results = results_of(scenario(1, 6, ["tree", "mesh"], sweep, [goal]))
-    lines = lines_on_goals()
+    block = block_on_goals()
     wanted = {}
     for row in results["variants"]:
         loss = "5 % of the" if row["point"]["network.loss"] else "no"
         series = f"{row['name']} with {loss} messages lost"
         wanted[series, row["point"]["failure.f.count"]] = list(allowed([goal], row["metrics"]))
-    equal(verdicts_in(lines, [0, 3, 9]), wanted, "with two keys, each series has its borders")
-    check(all(line in one_line(done.stdout) for line in lines.values()), "also in run", done.stdout)
+    equal(verdicts_in(block, [0, 3, 9]), wanted, "with two keys, each series has its borders")
+    check(all(line in one_line(done.stdout) for line in block.lines.values()), "also in run", done.stdout)
 
 
 def one_sentence_everywhere():
@@ -189,7 +187,7 @@ def growing_latency():
     edit(file, "count = 1", "count = 0")
     done = results_of(file)[0]
     pattern = r"met at 60 kbit/s with a latency that is still growing \(.*; overloaded\); met at 5 Mbit/s \([^;]*\)"
-    equal((done.returncode, bool(re.fullmatch(pattern, lines_on_goals()[""]))), (0, True),
+    equal((done.returncode, bool(re.fullmatch(pattern, block_on_goals().lines[""]))), (0, True),
           "an overloaded row meets a goal only so far")
 
 

@@ -41,7 +41,7 @@ case("words/why-all", says, scenario(fail=ALL), "why", must=NOBODY, allowed=(0, 
 case("words/exact", says, scenario(fail=INNER), must="exact")
 case("words/compare-exact", says, scenario("tree ring", fail=INNER), "compare", never="unclear")
 case("words/compare-one-run", says, scenario("tree ring", fail=INNER, runs=1), "compare", never="replications")
-case("words/expect-exact", says, expecting(count=1), never="too few|not proven")
+case("words/expect-exact", says, expecting(count=1), never="too few|[Nn]ot proven")
 case("words/no-workload", says, re.sub(r"\[workload w\][^[]*", "", scenario()), "check", must=r"\[workload",
      allowed=(2,))
 case("words/key-of-variant", blames_variant)

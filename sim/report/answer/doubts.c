@@ -1,0 +1,112 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "report/answer/doubts.h"
+
+#include "report/format/layout.h"
+#include "report/judge/goal_rows.h"
+#include "report/judge/more_runs.h"
+
+typedef struct {
+    char *what;
+    GPtrArray *lines; /* char * */
+} Doubted;
+
+struct Doubts {
+    const Samples *samples;
+    GArray *list; /* Doubted */
+    bool lacks_runs;
+    bool has_bound; /* a verdict rests on a lower bound */
+};
+
+static Doubted *doubted_of(Doubts *doubts, const char *what)
+{
+    for (guint i = 0; i < doubts->list->len; i++)
+        if (g_str_equal(g_array_index(doubts->list, Doubted, i).what, what))
+            return &g_array_index(doubts->list, Doubted, i);
+
+    g_array_append_val(doubts->list, ((Doubted){ g_strdup(what), g_ptr_array_new_with_free_func(g_free) }));
+    return &g_array_index(doubts->list, Doubted, doubts->list->len - 1);
+}
+
+void doubts_add(Doubts *doubts, const char *what, const char *line)
+{
+    GPtrArray *lines = doubted_of(doubts, what)->lines;
+    if (line && !g_ptr_array_find_with_equal_func(lines, line, g_str_equal, NULL))
+        g_ptr_array_add(lines, g_strdup(line));
+    doubts->lacks_runs = true;
+}
+
+static bool goal_has_bound(const Samples *samples, RowId row)
+{
+    for (const char **metric = samples->goal_metrics; *metric; metric++)
+        if (samples_named(samples, row.variant, row.point, *metric).cut)
+            return true;
+    return false;
+}
+
+static void add_verdicts(Doubts *doubts, const Study *study, const Series *series)
+{
+    g_autofree bool *is_open = g_new0(bool, series->rows->len);
+    bool has_any = false;
+    for (guint i = 0; i < series->rows->len; i++) {
+        RowId row = series_row(series, i);
+        is_open[i] = !goal_row(study->samples, row)->is_proven;
+        has_any |= is_open[i];
+        if (is_open[i])
+            *(goal_has_bound(study->samples, row) ? &doubts->has_bound : &doubts->lacks_runs) = true;
+    }
+    if (!has_any)
+        return;
+
+    g_autoptr(GString) what = g_string_new("the verdict");
+    if (study->series->len > 1)
+        g_string_append_printf(what, " on %s", series->name);
+    series_append_places(&(SeriesText){ study, series, what, true }, is_open);
+    (void)doubted_of(doubts, what->str);
+}
+
+Doubts *doubts_new(const Study *study)
+{
+    Doubts *doubts = g_new(Doubts, 1);
+    *doubts = (Doubts){ .samples = study->samples, .list = g_array_new(FALSE, FALSE, sizeof(Doubted)) };
+    for (guint s = 0; study->samples->goal_rows && s < study->series->len; s++)
+        add_verdicts(doubts, study, study->series->pdata[s]);
+    return doubts;
+}
+
+/* Frees `doubts`. */
+static void state(Doubts *doubts, Document *document, const char *remedy)
+{
+    g_autoptr(GString) text = g_string_new("");
+    for (guint i = 0; i < doubts->list->len; i++) {
+        Doubted *doubted = &g_array_index(doubts->list, Doubted, i);
+        g_autofree char *what = doubted->what, *list = layout_list(doubted->lines);
+        g_string_append_printf(text, "%s%s%s%s", i ? "; " : "", what, *list ? " in " : "", list);
+        g_ptr_array_unref(doubted->lines);
+    }
+
+    if (text->len)
+        document_line(document, "Not proven: %s.%s%s", text->str, remedy,
+                      doubts->has_bound ? " A value with > needs a longer run." : "");
+    g_array_unref(doubts->list);
+    g_free(doubts);
+}
+
+/* A note on rare outages has already asked for the runs. */
+void doubts_conclude(Doubts *doubts, Document *document)
+{
+    g_autofree char *request = outage_runs_needed(doubts->samples) > 0 ? g_strdup("more runs can settle this")
+                                                                       : more_runs_request(doubts->samples, 0);
+    g_autoptr(GString) remedy = g_string_new("");
+    if (doubts->lacks_runs)
+        g_string_printf(remedy, " %c%s.", g_ascii_toupper(*request), request + 1);
+
+    g_string_replace(remedy, "--replications ", "--replications" NO_BREAK, 1);
+    state(doubts, document, remedy->str);
+}
+
+void doubts_state_of_goals(Document *document, const Samples *samples)
+{
+    g_autoptr(Study) study = samples->goal_rows ? study_new(samples) : NULL;
+    if (study)
+        state(doubts_new(study), document, "");
+}
