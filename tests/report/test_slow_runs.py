@@ -56,7 +56,7 @@ check(not is_proven(), "slow nodes of a tree leave a limit on the latency open")
 high = ask("run", "slow.ini")["variants"][0]["metrics"]["latency_mean_ms"]["ci95"][1]
 check(high < 120, "although its interval is below the limit", high)
 banyan("report", "slow.ini", "-o", "page.html")
-check("not proven" in " ".join(Path("page.html").read_text().split()), "the report has the same doubt")
+check("Not proven" in " ".join(Path("page.html").read_text().split()), "the report has the same doubt")
 
 check(not is_proven(failure=OF_SET + "random(2)"), "so does a node set with random members")
 check(not is_proven(overlay=MESH["overlay"]), "and a tree that is taken from a mesh")
