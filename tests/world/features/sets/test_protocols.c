@@ -28,9 +28,11 @@ static char *scenario_of(const Case *c, const char *network)
         network, overlay_suitable(c->protocol, "random-regular\ndegree = 8"), c->protocol->variant.name, c->common);
 }
 
-/* A cost per delivery has no value in a run without deliveries, but keeps its numerator. */
+/* A cost per delivery has no value in a run without deliveries, but keeps its numerator.  A percentile has none. */
 static bool is_same_value(const MetricRow *a, const MetricRow *b)
 {
+    if (isnan(a->value) && isnan(a->numerator))
+        return isnan(b->value) && isnan(b->numerator);
     if (isnan(a->value) && isnan(b->value))
         return a->numerator == b->numerator && a->denominator == 0 && b->denominator == 0;
     return a->value == b->value;
