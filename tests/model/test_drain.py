@@ -59,6 +59,26 @@ def failures():
     equal((found["completed_ratio"], found["deliveries"]), (1, 0), "publications do not spread while calls finish")
 
 
-for test in healthy, overload, failures:
+def cut_link():
+    # The request is sent at 9 s.  Its 140 B leave the link's queue at 10.12 s.
+    call = (CALLS.format("semantics = maybe").replace("calls = 1000", "calls = 1") + "start = 8 s; "
+            "[link 0-1]; bandwidth = 1 kbit/s; ")
+    equal(metrics(call)["rpc_executions"], 1, "a queued request arrives during the drain")
+    cut = "[failure f]; kind = link-cut; links = 0-1; at = 9.5 s"
+    equal(metrics(call + cut)["rpc_executions"], 0, "but not over a link that has been cut")
+
+
+def background():
+    slow = CALLS.format("service-time = 9 s; semantics = maybe").replace("calls = 1000", "calls = 1") + "start = 8 s; "
+    for what, overlay in ("a dynamic overlay", "kind = hyparview"), ("a detector", "kind = chain; detector = heartbeat"):
+        sent = []
+        for drain in "0 s", "10 s":
+            study = HEAD.format(f"drain = {drain}").replace("kind = chain", overlay) + slow
+            rows = run(write("s.ini", study.replace(";", "\n")), "-j", 1)
+            sent.append(rows("SELECT value FROM metric WHERE name = 'control_messages'")[0][0])
+        check(sent[0] == sent[1] > 0, f"{what} sends nothing while calls finish", sent)
+
+
+for test in healthy, overload, failures, cut_link, background:
     test()
 end()

@@ -37,17 +37,9 @@ static void ignore_timer(Node *self, uint32_t tag)
 {
 }
 
-void work_drain(World *world)
+/* Returns the time at which it has stopped. */
+static SimTime work_finish(World *world)
 {
-    if (!world->models)
-        return;
-
-    const Protocol *protocol = world->protocol;
-    Protocol still = *protocol;
-    still.receive = ignore_message;
-    still.timer = ignore_timer;
-    world->protocol = &still;
-
     /* A search for work looks at all processes, so the steps grow. */
     enum { STEP_SHARE = 16 };
     SimTime limit = work_drain_limit(world);
@@ -56,8 +48,32 @@ void work_drain(World *world)
         until += MIN(MAX((until - world->end) / STEP_SHARE, SIM_MS), limit - until);
         world_advance(world, until);
     }
+    return until;
+}
+
+void work_drain(World *world)
+{
+    if (!world->models)
+        return;
+
+    const Protocol *protocol = world->protocol;
+    const LiveOverlay *overlay = world->live;
+    const Detector *detector = world->detector;
+
+    /* Their messages would count in rates that cover only the time before. */
+    Protocol still_protocol = *protocol;
+    LiveOverlay still_overlay = overlay ? *overlay : (LiveOverlay){ 0 };
+    Detector still_detector = detector ? *detector : (Detector){ 0 };
+    still_protocol.receive = still_overlay.receive = still_detector.receive = ignore_message;
+    still_protocol.timer = still_overlay.timer = still_detector.timer = ignore_timer;
+
+    world->protocol = &still_protocol;
+    world->live = overlay ? &still_overlay : NULL;
+    world->detector = detector ? &still_detector : NULL;
+    world->models->stopped = work_finish(world);
 
     world->protocol = protocol;
-    world->models->stopped = until;
+    world->live = overlay;
+    world->detector = detector;
     world->now = world->end;
 }

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* No call or message is due after World.end, but the communication models may finish the work that was due before.
- * Meanwhile no failure begins or ends, the series have no samples, and the multicast protocol stands still. */
+ * Meanwhile no failure begins or ends, and the series have no samples.  The multicast protocol, the overlay and the
+ * failure detector stand still. */
 #pragma once
 #include "world/world_private.h"
 
