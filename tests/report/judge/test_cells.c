@@ -148,6 +148,7 @@ static void an_empty_cell_has_a_reason(void)
         { "completion_p99_ms", "completed_ratio: 2/2; [rpc-client c]", "not measured" },
         { "completion_p99_ms[c]", "completed_ratio: 2/2; [rpc-client d]", "not used" },
         { "recovery_ms", "recovered_share: 0/1", "no event" },
+        { "latency_p99_ms[w]", "delivery_ratio: 2/4; delivery_ratio[w]: 0/2", "no delivery" },
     };
     EACH_ROW (row, rows) {
         g_autoptr(Samples) samples = invent_last_row(row->results);
