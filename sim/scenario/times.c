@@ -71,7 +71,6 @@ static void check_warmup(const Making *making, const Part *latest)
 static void resolve_drain(const Making *making)
 {
     Settings *settings = &making->scenario->settings;
-    if (settings->duration >= 0 && stored_ends_abruptly(making->context.stored)) settings->drain = 0;
     if (settings->drain >= 0) return;
 
     if (settings->run_on == RUN_ON_SOCKETS)
@@ -79,6 +78,15 @@ static void resolve_drain(const Making *making)
                    "'auto' is not supported with run-on = sockets, because it repeats runs; use a duration");
     settings->drain_is_auto = settings->duration < 0;
     settings->drain = default_first_try(&making->basis);
+}
+
+/* Repeats the end of stored runs that cut off their calls and messages.  Only a run with a `duration` can lack a drain. */
+static void end_abruptly(Scenario *scenario)
+{
+    Settings *settings = &scenario->settings;
+    if (!scenario->models->len || settings->drain_is_auto || scenario->end < 0) return;
+    settings->duration = scenario->end;
+    settings->drain = 0;
 }
 
 /* Without publications, only a duration ends a run.  But unless it has communication models, it rather lacks them. */
@@ -114,6 +122,7 @@ void fits_times(Making *making)
     else if (keys && is_idle(scenario))
         keys_note(keys, NULL, "nothing is published; for a delivery ratio, add [workload NAME] with kind = publish");
     check_warmup(making, latest);
+    if (stored_ends_abruptly(making->context.stored)) end_abruptly(scenario);
 
     /* With `join`, no node is up before time 0. */
     const Distribution *join = &scenario->overlay_settings.join;

@@ -4,6 +4,7 @@ import contextlib
 import gzip
 import json
 import os
+import re
 import shutil
 import sqlite3
 from pathlib import Path
@@ -150,6 +151,44 @@ def test_source_that_was_down():
     says(0, "source", "why explains a run whose source was down", "why", "out", "-j1")
 
 
+def test_source_that_was_down_without_other_misses():
+    """The stored ratio is 100 % in each run, but the source has sent only two of the four publications."""
+    calm = MESH.replace("loss = 30 %\n", "").replace("kind = gossip\nfanout = 1", "kind = flood")
+    run(write("s.ini", calm + "[failure f]\nkind = crash\nnodes = 0\nat = 1500 ms\n"), "-j1")
+    alter("out", version="2.0.0")
+    with sqlite3.connect("out/results.db") as db:
+        db.execute("UPDATE metric SET denominator = numerator, value = 1 WHERE name = 'delivery_ratio'")
+        db.execute("DELETE FROM metric WHERE name = 'window_start_s'")
+
+    done = banyan("why", "out", "-j1")
+    check(re.search(r"the source was down +50\.0", done.stdout), "why counts the unsent publications of all runs", done)
+    check("ratio leaves them out" in " ".join(done.stdout.split()), "and says that the stored ratio does not", done)
+
+
+def test_turns_that_were_skipped():
+    """Before 2.1.0, node 1 did not take the third turn for node 0.  Its 28 receivers did not expect that publication."""
+    calm = MESH.replace("loss = 30 %\n", "").replace("kind = gossip\nfanout = 1", "kind = flood")
+    crash = "[failure f]\nkind = crash\nnodes = 0\nat = 1500 ms\n"
+    run(write("s.ini", calm + "source = 0, 1\n" + crash), "-j1")
+    alter("out", version="2.0.0")
+    with sqlite3.connect("out/results.db") as db:
+        db.execute("UPDATE metric SET numerator = numerator - 28, denominator = denominator - 28 "
+                   "WHERE name = 'delivery_ratio'")
+        db.execute("UPDATE metric SET value = 1 WHERE name = 'publications_skipped'")
+    names_no_cause("why does not explain a run in which the sources share a turn", "out")
+
+
+def test_calls_that_were_cut_off():
+    """Without a duration, the run ended 10 s after its one publication, and so before the reply."""
+    study = (CALLS.partition("[rpc s]")[0] + "[rpc s]\nserver = server\nservice-time = 15 s\nsemantics = maybe\n"
+             "[rpc-client c]\nprocesses = client\nrpc = s\ncalls = 1\n"
+             "[protocol]\nkind = flood\n[workload w]\nkind = publish\npublications = 1\n")
+    study = study.replace("duration = 60 s\n", "").replace("loss = 30 %\n[overlay]", "[overlay]\nkind = chain")
+    run(write("s.ini", study.replace("[scenario]\n", "[scenario]\nduration = 10 s\ndrain = 0 s\n")), "-j1")
+    alter("out", version="2.0.0", scenario=study)
+    equal(banyan("why", "out", "-j1").returncode, 0, "why repeats such a run without a drain of the calls")
+
+
 def test_renamed_key_in_a_variant():
     run(write("z.ini", ZEROMQ), "-j1")
     expected = text("why", "out", "-j1")
@@ -253,6 +292,9 @@ def test_paths():
 test_why_of_a_release()
 test_redefined_metrics()
 test_source_that_was_down()
+test_source_that_was_down_without_other_misses()
+test_turns_that_were_skipped()
+test_calls_that_were_cut_off()
 test_renamed_key_in_a_variant()
 test_other_defaults()
 test_former_arguments()
