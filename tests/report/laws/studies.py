@@ -66,7 +66,8 @@ class Study:
             transport = "protocol.over = datagram; " if "loss" in condition else ""
             self.variants.append(variant(name, protocol, f"{transport}{draw.choice(MAYBE_IDLE)}; {draw.choice(TWISTS)}"))
 
-        self.tail = lines(condition)
+        # This claim brings the highest percentile into the exports.
+        self.tail = lines(condition) + expect("last", "percentile(100 %)", "ge", "0 ms", f"of = {NAMES[0]}")
         for number in range(draw.choice([0, 1, 1, 2])):
             goal = draw_goal(draw)
             self.tail += expect(f"g{number}", *goal)
