@@ -78,12 +78,11 @@ const Protocol protocol_broker = {
     .neighbor_down = brokers_connection_broken,
 };
 
-KEY_FACTS(params, { "brokers", KEY_SELECTS_CORE, NULL }, { "brokers", KEY_HEADING, "brokers" },
-          { "retain", KEY_RECOVERS, "10 min" }, { "retain", KEY_CATCHES_UP, "10 min" },
-          { "retain", KEY_STORES, NULL },
+KEY_FACTS(params, { "brokers", KEY_SELECTS_CORE, NULL }, { "brokers", KEY_HEADING, "number of brokers" },
+          { "retain", KEY_RECOVERS, "10 min" }, { "retain", KEY_CATCHES_UP, "10 min" }, { "retain", KEY_STORES, NULL },
           { "retain", KEY_CAPACITY, "24 h" }, { "retain", KEY_TRY, "10 min" }, { "retain", KEY_HEADING, "retention" },
           { "heartbeat retry", KEY_WAIT, NULL }, { "heartbeat", KEY_PERIOD, NULL },
-          { "heartbeat", KEY_HEADING, "heartbeat interval" }, { "timeout", KEY_DETECTS, NULL },
+          { "heartbeat", KEY_HEADING, "heartbeat interval of the brokers" }, { "timeout", KEY_DETECTS, NULL },
           { "heartbeat timeout clock retry", KEY_MAY_DIFFER, NULL }, { "clock", KEY_ASSUMPTION, NULL })
 
 SUSPECT_BUSY_FACTS(params)
