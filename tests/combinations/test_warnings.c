@@ -52,8 +52,9 @@ static const Case warnings[] = {
     { BASE "[group g]\nmembers = 5\n", "[group g] has no effect, because nothing is published" },
     { BASE "group = g\n[group g]\nmembers = 5\n", NULL },
     { BASE "[group g]\nmembers = 5\n" CRASH "nodes = members(g)\n", NULL },
-    { BASE CRASH "count = 1\nat = uniform(20 s, 30 s)\n", "begins after the run ends (19 s)" },
-    { BASE CRASH "count = 1\nat = uniform(10 s, 30 s)\n", NULL },
+    { BASE CRASH "count = 1\nat = uniform(20 s, 30 s)\n", NULL },
+    { BASE "publications = 10\n" CRASH "count = 1\nat = uniform(20 s, 30 s)\n", "begins after the run ends (19 s)" },
+    { BASE "publications = 10\n" CRASH "count = 1\nat = uniform(10 s, 30 s)\n", NULL },
     { RPC "address = n2:111\n", "address: the node n2 has no effect" },
     { RPC "address = n1:111\n", NULL },
     { RPC "[broker b]\nport = 5000\n", "port: has no effect" },
@@ -114,8 +115,8 @@ static const Case remarks[] = {
     { "[scenario]\ndrain = 50 ms\n" BASE, "ended too early: at 9.05 s, 1 publication was" },
     { "[scenario]\ndrain = 50 ms\ndeadline = 50 ms\n" BASE, NULL },
     { "[scenario]\nwarmup = 15 s\n" BASE, "during the warm-up" },
-    { BASE "source = random\npublications = 100\n" CRASH "fraction = 20 %\n", "Set source = random-up" },
-    { BASE "source = random-up\npublications = 100\n" CRASH "fraction = 100 %\nat = 50 s\n", "no node was up." },
+    { BASE "source = random\npublications = 100\n" CRASH "fraction = 20 %\n", NULL },
+    { BASE "source = random-up\npublications = 100\n" CRASH "fraction = 100 %\nat = 50 s\n", NULL },
 };
 
 static void expect(const Case *wanted, guint count, const char *first)

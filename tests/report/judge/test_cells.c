@@ -18,9 +18,10 @@
     "; run_facts(first_due_s, has_failure, publications_due_during, skipped_during, without_receiver_during) " \
     "VALUES (0, 1, " #due ", " #skipped ", " #without_receiver ")"
 #define SOME_LACK_RECEIVERS "; UPDATE run_facts SET without_receiver = 2"
-#define PART(receivers, reached) \
-    "delivery_ratio[nodes.x]: 1/" #receivers \
-    "; delivery_ratio_all[nodes.x]: 1/4; publications[nodes.x]: 4; reach_50_share[nodes.x]: 1/" #reached
+#define PART_NAMED(part, receivers, reached) \
+    "delivery_ratio" part ": 1/" #receivers "; delivery_ratio_all" part ": 1/4; publications" part \
+    ": 4; reach_50_share" part ": 1/" #reached
+#define PART(receivers, reached) PART_NAMED("[nodes.x]", receivers, reached)
 #define CRASH "; [failure f]; kind = crash; nodes = 1"
 
 /* Each row is about its first metric. */
@@ -52,8 +53,9 @@ static void a_cell_has_its_marks(void)
         { "delivery_ratio_end: 1/1 -" NO_RECEIVER(1), MARK(ABSENCE) },
         { "delivery_ratio: 1/1" NO_RECEIVER(1), MARK(ABSENCE) },
         { PART(3, 3) NO_RECEIVER(0) "; [nodes x]", MARK(ABSENCE) },
-        { PART(3, 3) NO_RECEIVER(1), MARK(ABSENCE) },
-        { PART(3, 3) NO_RECEIVER(0), 0 },
+        { PART(3, 3) NO_RECEIVER(0), MARK(ABSENCE) }, /* a set without a section, such as `core` */
+        { PART_NAMED("[group.x]", 3, 3) NO_RECEIVER(1), MARK(ABSENCE) },
+        { PART_NAMED("[group.x]", 3, 3) NO_RECEIVER(0), 0 },
         { PART(4, 3) NO_RECEIVER(1), 0 },
         { PART(3, 4) NO_RECEIVER(1), 0 },
         { PART(3, 3) "; [nodes x]", 0 },

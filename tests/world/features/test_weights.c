@@ -72,7 +72,8 @@ static void rows_find_nodes_by_name(void)
     g_assert_cmpfloat(metric_value(result, "failure_f_weight_share"), ==, 0.8);
 }
 
-/* Of weights that are uniform from 0 to 1, the heavier half has 3/4 of the sum. */
+/* Of weights that are uniform from 0 to 1, the heavier half has 3/4 of the sum.
+ * The stream lasts until 10 s after the crash: of the publications at 1 to 15 s, the first 5 precede it. */
 static void drawn_weights_and_threads(void)
 {
     g_autofree char *first = NULL;
@@ -82,7 +83,7 @@ static void drawn_weights_and_threads(void)
             CRASH "at = 5500 ms\nweight = 75 %\npick = heaviest\nspare = source", threads);
         judge("weight", metric_value(result, "failure_f_weight_share"), 0, 0.75, 0.001);
         judge("nodes", metric_value(result, "failure_f_nodes") / 2000, 0.005, 0.5, 0);
-        g_assert_cmpfloat(metric_value(result, "weight_two_thirds_share"), ==, 0.5);
+        g_assert_cmpfloat(metric_value(result, "weight_two_thirds_share"), ==, 5. / 15);
         g_autofree char *rows = result_rows(result);
         if (first)
             g_assert_true(g_str_equal(first, rows));

@@ -174,10 +174,10 @@ static void test_sets_and_ratios(void)
 }
 
 #define PLUMTREE \
-    "[network]\nlatency = 10 ms\n[overlay]\nkind = ring\nnodes = 10\n[protocol]\nkind = plumtree\n" \
+    "[network]\nlatency = 10 ms\n[overlay]\nkind = ring\nnodes = 10\n[protocol]\nkind = plumtree\nfirst-flood = off\n" \
     "[workload news]\nkind = publish\npublications = 1\n"
 
-/* The two waves on the ring meet once, so one link is pruned from both sides. */
+/* The publication builds the tree.  Its two waves on the ring meet once, so one link is pruned from both sides. */
 static void test_built_in_counter(void)
 {
     g_autoptr(RunResult) plain = run_text(PLUMTREE, 0);
