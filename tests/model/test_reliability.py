@@ -241,7 +241,7 @@ def calls() -> None:
     expect("ten started calls wait 0, 0.9, … 8.1 s", RPC, "scenario: duration = 10 s; drain = 0 s",
            "rpc s: service-time = 1 s",
            "rpc-client k: calls = 100; loop = open; arrivals = 100 ms", rpc_wait_mean_ms=4050)
-    expect("an unfinished call blocks from 1 s to the end of the drain", RPC, "rpc s: service-time = 100 s", rpc_blocked_s=69)
+    expect("an unfinished call blocks from 1 s to the end of duration", RPC, "rpc s: service-time = 100 s", rpc_blocked_s=59)
     expect("a client that never reissues does not pause", *twenty, "rpc s: transport = stream",
            "rpc-client k: deadline = 500 ms; reissue = never", failure("link-down", "0-1", 2, 2.6), rpc_ok=19)
     expect("work after the reply is no orphan", RPC, "rpc-client k: calls = 5; arrivals = 5 s",
@@ -259,7 +259,7 @@ def sockets() -> None:
            socket_round_trip_mean_ms=None, socket_timeouts=10, socket_completed=0)
     deadlock = ECHO, "socket-client k: send = 1 MB"
     expect("a deadlocked client has filled four buffers", *deadlock, socket_sent=(4 * 212992, 1e6),
-           socket_blocked_s=69.98)
+           socket_blocked_s=59.98)
     tells(0, "can deadlock", "and gets a note", *deadlock)
     for kind, refused in ("host-crash", 0), ("process-crash", 3):
         expect(f"a {kind} of 3 s refuses {refused} connections", ECHO, "socket-client k: connections = 10",
