@@ -80,7 +80,7 @@ static void resolve_drain(const Making *making)
     settings->drain = default_first_try(&making->basis);
 }
 
-/* Repeats the end of stored runs that cut off their calls and messages.  Only a run with a `duration` can lack a drain. */
+/* Repeats the end of stored runs that cut off their calls.  Only beside a `duration`, drain = 0 keeps the length. */
 static void end_abruptly(Scenario *scenario)
 {
     Settings *settings = &scenario->settings;

@@ -166,7 +166,7 @@ def test_source_that_was_down_without_other_misses():
 
 
 def test_turns_that_were_skipped():
-    """Before 2.1.0, node 1 did not take the third turn for node 0.  Its 28 receivers did not expect that publication."""
+    """Before 2.1.0, node 1 did not take the third turn for node 0.  So 28 fewer deliveries were expected."""
     calm = MESH.replace("loss = 30 %\n", "").replace("kind = gossip\nfanout = 1", "kind = flood")
     crash = "[failure f]\nkind = crash\nnodes = 0\nat = 1500 ms\n"
     run(write("s.ini", calm + "source = 0, 1\n" + crash), "-j1")

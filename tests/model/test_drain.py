@@ -70,7 +70,7 @@ def cut_link():
 
 def background():
     slow = CALLS.format("service-time = 9 s; semantics = maybe").replace("calls = 1000", "calls = 1") + "start = 8 s; "
-    for what, overlay in ("a dynamic overlay", "kind = hyparview"), ("a detector", "kind = chain; detector = heartbeat"):
+    for what, overlay in ("an overlay", "kind = hyparview"), ("a detector", "kind = chain; detector = heartbeat"):
         sent = []
         for drain in "0 s", "10 s":
             study = HEAD.format(f"drain = {drain}").replace("kind = chain", overlay) + slow

@@ -143,9 +143,8 @@ static bool write_answer(const Choice *choice, const char *directory, const char
     return verdicts != NULL;
 }
 
-bool chosen_store(const Choice *choice, const Experiment *experiment, GError **error)
+static bool replace_answer(const Choice *choice, const char *directory, GError **error)
 {
-    const char *directory = experiment->directory;
     if (!choice->meeting)
         return !has(directory, CHOICE_SEARCH "/" RESULTS) || remove_answer(directory, false, error);
 
@@ -157,4 +156,14 @@ bool chosen_store(const Choice *choice, const Experiment *experiment, GError **e
                          "%s", cause->message);
 
     return write_answer(choice, directory, text, error);
+}
+
+bool chosen_store(const Choice *choice, const Experiment *experiment, GError **error)
+{
+    if (!replace_answer(choice, experiment->directory, error))
+        return false;
+
+    /* Until now, the directory has had the answer to an earlier question, which may be in another file. */
+    g_autofree char *search = g_build_filename(experiment->directory, CHOICE_SEARCH, NULL);
+    return !has(search, RESULTS) || store_set_meta(search, "path", choice->question->written->path, error);
 }

@@ -2,6 +2,7 @@
 """No command deletes results without --fresh, --fresh deletes only those of its own file, and earlier/ has no twins."""
 import fcntl
 import os
+import signal
 import subprocess
 import time
 from pathlib import Path
@@ -59,6 +60,23 @@ def two_files(second):
         os.mkdir(name)
         write(f"{name}/s.ini", scenario)
     text("plot", "x/s.ini", "--metric", "latency_mean_ms")
+
+
+def an_interrupted_search_is_no_owner():
+    def trials():
+        return query("r/search")("SELECT count(*) FROM changed_run")[0][0]
+
+    choose(write("q.ini", QUESTION))
+    before = trials()
+    other = write("other.ini", QUESTION.replace("10 ms", "50 ms"))
+    with subprocess.Popen([BANYAN, "choose", other, "-j1", "-o", "r", "--set", "overlay.nodes=300"],
+                          stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL) as search:
+        while trials() == before and search.poll() is None:
+            time.sleep(0.05)
+        search.send_signal(signal.SIGINT)
+
+    choose(other, "--fresh")
+    equal([slowest(place) for place in copies("r")], [10], "--fresh moves the answer that the search has not replaced")
 
 
 def fresh_and_another_file():
@@ -122,6 +140,7 @@ def leftovers_and_long_names():
     equal(Path("links-edited-1.txt").read_text(), "mine", "--edges keeps a file of the user")
 
 
-each_in_its_directory([earlier_answers, answers_of_others, fresh_and_another_file, a_copy_is_no_owner,
-                       a_refusal_moves_nothing, no_twins, writers_take_turns, leftovers_and_long_names], [])
+each_in_its_directory([earlier_answers, answers_of_others, an_interrupted_search_is_no_owner, fresh_and_another_file,
+                       a_copy_is_no_owner, a_refusal_moves_nothing, no_twins,
+                       writers_take_turns, leftovers_and_long_names], [])
 end()
