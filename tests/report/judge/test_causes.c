@@ -234,7 +234,7 @@ static void a_footnote_names_the_marked_rows(void)
 static void describe_lateness(Samples *samples, GString *out)
 {
     g_autoptr(GPtrArray) footnotes = notices_new();
-    interruption_explain(samples, footnotes);
+    interruption_explain(footnotes);
     interruption_explain_limits(samples, footnotes);
     describe_notices(out, footnotes);
 }
