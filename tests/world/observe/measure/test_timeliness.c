@@ -38,7 +38,7 @@ static void the_record_answers_for_each_limit(void)
     sparse_histogram_clear(last->latency);
 
     for (SimTime limit = 0; limit < 10 * SIM_S; limit = timeliness_round_up(limit + 1)) {
-        OnTime counts = timeliness_within(world, last, PART_ALL, limit);
+        OnTime counts = timeliness_within(world, last, 0, limit);
         g_assert_cmpuint(counts.on_time, ==, deliveries_within(limit));
         g_assert_cmpuint(counts.late, ==, last->delivered - deliveries_within(limit));
         g_assert_cmpuint(counts.receivers, ==, last->delivered + (limit < SIM_MS) + (limit < SIM_S));
