@@ -110,8 +110,8 @@ def cache():
 
 
 def goals():
-    def verdict(keys, metric="delivery_ratio"):
-        file = Path(scenario(TREE + CRASH + keys))
+    def verdict(keys, metric="delivery_ratio", failure=CRASH):
+        file = Path(scenario(TREE + failure + keys))
         file.write_text(file.read_text().replace("delivery_ratio", metric))
         done = banyan("run", file, "-o", "out", "--fresh", "-j", 1, "--format", "json")
         found, = json.loads(done.stdout)["expectations"]
@@ -123,6 +123,9 @@ def goals():
           "also if another row fails earlier")
     equal(verdict("at = 100 s; [nodes low] members = 4..12; " + GOAL, "delivery_ratio[nodes.low]"),
           (False, round(6 / 9, 9)), "also for a node set")
+    Path("late.csv").write_text("time,node,event\n" + "".join(f"0,{node},up\n" for node in range(40)) + "100,1,down\n")
+    equal(verdict(GOAL, failure="[failure t] kind = churn; trace = late.csv; "), missed,
+          "also if a trace has the crash")
     equal(verdict("at = 100 s; " + GOAL + "op = le")[1], round((100 * 39 + 10 * 26) / (100 * 39 + 10 * 38), 9),
           "an upper limit judges only the whole stream")
     equal(verdict("until = 100 s; kind = mute; [failure b] kind = crash; nodes = 39; at = 100 s; " + GOAL),
