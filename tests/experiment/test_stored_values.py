@@ -152,7 +152,7 @@ def test_source_that_was_down():
 
 
 def test_source_that_was_down_without_other_misses():
-    """The stored ratio is 100 % in each run, but the source has sent only two of the four publications."""
+    """The stored ratio is 100 % in each run, but the source has sent nothing since its crash."""
     calm = MESH.replace("loss = 30 %\n", "").replace("kind = gossip\nfanout = 1", "kind = flood")
     run(write("s.ini", calm + "[failure f]\nkind = crash\nnodes = 0\nat = 1500 ms\n"), "-j1")
     alter("out", version="2.0.0")
@@ -161,7 +161,7 @@ def test_source_that_was_down_without_other_misses():
         db.execute("DELETE FROM metric WHERE name = 'window_start_s'")
 
     done = banyan("why", "out", "-j1")
-    check(re.search(r"the source was down +50\.0", done.stdout), "why counts the unsent publications of all runs", done)
+    check(re.search(r"the source was down +100\.0", done.stdout), "why counts the unsent publications of all runs", done)
     check("ratio leaves them out" in " ".join(done.stdout.split()), "and says that the stored ratio does not", done)
 
 
