@@ -43,9 +43,9 @@ def study(overlay, protocol, failure, runs):
             f"[failure f]\n{failure}\n")
 
 
-def gains(overlay, failure):
+def gains(overlay, failure, runs=RUNS):
     """Returns, for each run, how much keep-state raises the delivery ratio."""
-    scenario = (study(overlay, PROTOCOLS[overlay], failure, RUNS) + "[workload w]\nkind = publish\nduration = 25 s\n"
+    scenario = (study(overlay, PROTOCOLS[overlay], failure, runs) + "[workload w]\nkind = publish\nduration = 25 s\n"
                 "interval = 500 ms\n[variant empty]\n[variant kept]\nfailure.f.keep-state = yes\n")
     rows = run(write("s.ini", scenario), "-j", 1)
     return [gain for gain, in rows("SELECT sum(iif(variant = 'kept', value, -value)) FROM metric JOIN run ON run = id "
@@ -62,6 +62,12 @@ def delivery():
                 check(mean > 2 * error, f"{overlay} gains after {name}", found)
 
 
+def blackout():
+    """The nodes' first heartbeats are spread over a period, so they rebuild the hierarchy as fast as empty ones."""
+    found = gains("nice", "kind = crash\nfraction = 100 %\nspare = none\nat = 2.5 s\nrecover-after = 6 s", 40)
+    check(statistics.mean(found) > -0.002, "nice: a restart of all nodes loses far less than half a heartbeat (2 %)", found)
+
+
 def neighbors():
     plugin = write("neighbors.py", NEIGHBORS)
     for overlay in *PROTOCOLS, "scamp", "chord", "pastry", "kademlia":
@@ -71,5 +77,6 @@ def neighbors():
 
 
 delivery()
+blackout()
 neighbors()
 end()
