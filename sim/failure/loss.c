@@ -55,7 +55,7 @@ const Failure failure_loss = {
     .plan = plan,
 };
 
-KIND_TRAITS(failure_loss, { TRAIT_LOSES_MESSAGES, NULL })
+KIND_TRAITS(failure_loss, { TRAIT_LOSES_MESSAGES, "loss is set" })
 
 FAILURE_PHRASE(failure_loss, "{loss} loss|loss",
     "a message loss of {loss}|message loss" CLAUSE_SELECTION("at") CLAUSE_LASTING("from"))

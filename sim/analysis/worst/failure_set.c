@@ -7,6 +7,7 @@
 
 #include "report/format/table.h"
 #include "scenario/advice.h"
+#include "scenario/defaults/transport.h"
 #include "scenario/node_names.h"
 
 #define DELIVERIES_MOST 2e6 /* a larger run records the deliveries of one publication only */
@@ -133,10 +134,14 @@ char **failure_set_overrides(const SearchSpace *target, const GraphElement *spot
             return NULL;
     }
 
-    char **overrides = g_new0(char *, ADDED_KEYS + 1);
-    for (int i = 0; i < ADDED_KEYS; i++)
-        overrides[i] = advice_override(&added.keys[i]);
-    return overrides;
+    g_autoptr(GStrvBuilder) overrides = g_strv_builder_new();
+    for (int i = 0; i < ADDED_KEYS; i++) {
+        g_autofree char *override = advice_override(&added.keys[i]);
+        g_strv_builder_add(overrides, override);
+    }
+    if (target->links)
+        transport_keep_under_cut(plan, target->variant * plan->point_count + target->point, overrides);
+    return g_strv_builder_end(overrides);
 }
 
 /* ---- the nodes or links that carry most ---- */

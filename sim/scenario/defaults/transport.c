@@ -76,7 +76,17 @@ static bool needs_slow_start(const Scenario *row)
     return packets_of(row) == PACKETS_LARGE && !transport_keeps_datagrams(row, row->protocol.variant);
 }
 
+static bool is_unwritten(const Entry *over)
+{
+    return !over || g_str_equal(over->value, "auto");
+}
+
 /* ---- all rows ---- */
+
+static Ini *setting_of(const Plan *plan, uint32_t row)
+{
+    return layers_merge(plan->layers, row / plan->point_count, plan->points[row % plan->point_count].values, NULL);
+}
 
 static bool any_row(const Plan *plan, bool (*holds)(const Scenario *row))
 {
@@ -103,8 +113,61 @@ bool transport_needs_timeout(const Plan *plan, uint32_t variant, uint32_t point)
     for (uint32_t i = 0; plan->scenarios[i]; i++)
         differs |= plan->scenarios[i]->network.connection_timeout != own;
 
-    g_autoptr(Ini) setting = layers_merge(plan->layers, variant, plan->points[point].values, NULL);
+    g_autoptr(Ini) setting = setting_of(plan, variant * plan->point_count + point);
     return differs && any_row(plan, scenario_cuts_links) && !ini_entry(setting, "network", NULL, "connection-timeout");
+}
+
+/* ---- a cut that a command adds ---- */
+
+/* True if a cut would end the sharing of connections, or let only some rows resend. */
+static bool cut_needs_over(const Plan *plan)
+{
+    bool is_found[2] = { false, false }; /* rows without and with connections */
+    for (uint32_t i = 0; plan->scenarios[i]; i++) {
+        const Scenario *row = plan->scenarios[i];
+        g_autoptr(Ini) setting = setting_of(plan, i);
+        if (!row->protocol.config || !is_unwritten(ini_entry(setting, "protocol", NULL, "over")) ||
+            transport_keeps_datagrams(row, row->protocol.variant))
+            continue;
+
+        if (plan->wants_connections && !needs_slow_start(row))
+            return true;
+        is_found[scenario_has_connections(row)] = true;
+    }
+    return is_found[false] && is_found[true];
+}
+
+/* `over` is the value for all rows; NULL if each keeps its own. */
+static bool cut_needs_timeout(const Plan *plan, const char *over)
+{
+    bool is_found[2] = { false, false }; /* rows on static and on dynamic overlays */
+    for (uint32_t i = 0; plan->scenarios[i]; i++) {
+        const Scenario *row = plan->scenarios[i];
+        g_autoptr(Ini) setting = setting_of(plan, i);
+        bool connects = over ? g_str_equal(over, "connection") : scenario_has_connections(row);
+        if (connects && row->protocol.config && !ini_entry(setting, "network", NULL, "connection-timeout"))
+            is_found[scenario_overlay(row)->live != NULL] = true;
+    }
+    return is_found[false] && is_found[true];
+}
+
+void transport_keep_under_cut(const Plan *plan, uint32_t row, GStrvBuilder *overrides)
+{
+    const Scenario *own = plan->scenarios[row];
+    g_autoptr(Ini) setting = setting_of(plan, row);
+    const Entry *written = ini_entry(setting, "protocol", NULL, "over");
+    const char *chosen = own->protocol_settings.over == OVER_CONNECTION ? "connection" : "datagram";
+    const char *over = !cut_needs_over(plan) ? NULL : is_unwritten(written) ? chosen : written->value;
+
+    if (over) {
+        g_autofree char *line = g_strconcat("protocol.over=", over, NULL);
+        g_strv_builder_add(overrides, line);
+    }
+    if (cut_needs_timeout(plan, over)) {
+        g_autofree char *timeout = format_duration(own->network.connection_timeout);
+        g_autofree char *line = g_strconcat("network.connection-timeout=", timeout, NULL);
+        g_strv_builder_add(overrides, line);
+    }
 }
 
 /* ---- the errors ---- */
@@ -159,11 +222,6 @@ static char *connection_lines(const Plan *plan, const bool *is_asked)
     }
     return spares_some ? g_strdup(lines->str)
                        : g_strconcat("'over = connection' in [protocol]", in_each_file(plan), NULL);
-}
-
-static bool is_unwritten(const Entry *over)
-{
-    return !over || g_str_equal(over->value, "auto");
 }
 
 /* Returns true if it has reported an error. */

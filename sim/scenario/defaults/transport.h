@@ -29,5 +29,8 @@ bool scenario_has_connections(const Scenario *scenario);
 /* True if the plan could be refused if this row got connections, but no `connection-timeout`. */
 bool transport_needs_timeout(const Plan *plan, uint32_t variant, uint32_t point);
 
+/* Adds the values for --set with which a row keeps its transport, and the plan is accepted, if all rows get a cut. */
+void transport_keep_under_cut(const Plan *plan, uint32_t row, GStrvBuilder *overrides);
+
 /* Reports the defaults that would differ.  `settings` has the merged Ini of each row; all rows must be valid. */
 void transport_check(const Plan *plan, const GPtrArray *settings, Faults *faults);

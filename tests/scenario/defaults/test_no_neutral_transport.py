@@ -3,6 +3,7 @@
 """A study is refused if an unwritten `over` or `connection-timeout` would differ between its rows, and only then."""
 import itertools
 import re
+import shlex
 
 from lab import banyan, check, end, equal, text, write
 
@@ -81,6 +82,9 @@ def ask(what, keys, *studies, options=()):
 for what, keys, study in (
         ("no loss", [], STATIC + DYNAMIC + SIZES),
         ("a crash", [], STATIC + DYNAMIC + "[failure f]\nkind = crash\ncount = 1\n"),
+        ("a failure that loses nothing", [], STATIC + DYNAMIC + LOSS.replace("5 %", "0 %")),
+        ("a link that loses nothing", [], STATIC + DYNAMIC + "[failure f]\nkind = link-loss\ntarget = 0-1\nvalue = 0 %\n"),
+        ("a link that loses some", ["over"], STATIC + DYNAMIC + "[failure f]\nkind = link-loss\ntarget = 0-1\nvalue = 1 %\n"),
         ("static rows", [], STATIC + CYCLON + CUT),
         ("one dynamic overlay", [], DYNAMIC + CUT + SIZES),
         ("coded and UDP rows", [], DYNAMIC + CODED + UDP + CUT),
@@ -121,4 +125,16 @@ text("run", write("why.ini", study + "[failure f]\nkind = link-down\ntarget = 0-
 advice = " ".join(text("why", "why", "--variant", "static", "-j", 1).split())
 check("protocol.over = connection" in advice and "network.connection-timeout = 30 s" in advice,
       "why advises connections together with their timeout", advice)
+
+RING = "[variant ring]\noverlay.kind = ring\nprotocol.kind = flood\n"
+OVER, TIMEOUT = "protocol.over=connection", "network.connection-timeout=30 s"
+for what, study, keys in (("static rows", RING + STATIC, []),
+                          ("a dynamic row", RING + DYNAMIC, ["protocol.over=datagram"]),
+                          ("written connections", RING + CONNECTED + DYNAMIC, [TIMEOUT]),
+                          ("a large row", RING + DYNAMIC + "workload.w.size = 15 kB\n", [OVER, TIMEOUT])):
+    said = text("worst", write("worst.ini", COMMON + study), "--cut", 2, "--runs", 10, "-o", "worst", "-j", 1)
+    words = shlex.split(re.search(r"banyan (run .*--only ring.*)", said)[1])
+    equal([word for word in words if word.startswith(("protocol.", "network."))], keys, f"worst states the transport: {what}")
+    done = banyan(*words)
+    check(done.returncode == 0, "and its command is accepted", done.stderr)
 end()
