@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "protocol/parts/pull_notes.h"
 
+#include "core/defaults.h"
 #include "protocol/note.h"
 #include "protocol/packets.h"
 
@@ -32,7 +33,7 @@ void pull_note_answer(Node *self, PullNotes *notes, SimTime timeout, uint32_t st
         return;
 
     notes->noted_late = true;
-    g_autofree char *text = format_duration(timeout);
+    g_autofree char *text = timeout < SIM_MS ? format_duration(timeout) : default_duration((double)timeout);
     node_note(self, "timeout",
               "requests of mesh-pull timed out after %s while their answers were in a queue or in "
               "transit, so pieces were requested again.  A longer timeout in [protocol] saves these copies, but "

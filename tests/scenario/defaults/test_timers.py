@@ -3,7 +3,7 @@
 """The default timers of trees, Plumtree and mesh-pull, and the time for settling."""
 import re
 
-from lab import check, end, equal, near, run, text, write
+from lab import banyan, check, end, equal, near, run, text, write
 
 STUDY = """[scenario]
 replications = {runs}
@@ -129,6 +129,13 @@ for latency in ("uniform(10 ms, 100 ms)", "lognormal(50 ms, 0.8)", "cities(citie
              f"without failures, the timers cost little: {protocol}, {latency}, source = {source}",
              relative=0.15 if source == "random" and not latency.startswith("uniform") else 0.02)
 
+# A stream needs handshakes, and slow start for large messages.  A tree sends each byte once, and adds a few for control.
+for over in ("stream", "zeromq", "queue"):
+    for protocol in PLUMTREE, PULL:
+        path = study("kind = random-regular\ndegree = 4\nnodes = 30", f"{protocol}\nover = {over}",
+                     "latency = uniform(10 ms, 50 ms)", "publications = 4\nsize = 200 kB")
+        near(mean(path, "bytes_per_byte"), 1, f"nor over a stream: {protocol}, over = {over}", relative=0.15)
+
 # ---- Plumtree's first flood ----
 
 # A flood sends a copy over each of the 250 links in both directions, except back over the 99 links of the tree.
@@ -145,6 +152,12 @@ for protocol, count, workload, more, each, what in (
                  f"publications = {count}\ninterval = 5 s\n{workload}", more)
     equal(mean(path, "payload_messages"), count * each, what)
 
+for last, is_idle in (10, False), (11, True):
+    path = study("kind = ring\nnodes = 12", f"{PLUMTREE}\ntrees = per-source\nfirst-flood = 2 s",
+                 workload=f"source = 1..{last}\npublications = {last}")
+    said = banyan("run", path, "-o", f"sources-{last}", "-j", 1).stderr
+    equal("first-flood has no effect" in said, is_idle, f"a note tells if a written flood builds none of {last} trees")
+
 # ---- mesh-pull ----
 
 # Node 1 hears of the piece after 50 ms.  Its requests are lost until the link returns, and an answer takes 100 ms.
@@ -156,6 +169,8 @@ for until, waits in (("200 ms", [201]), ("500 ms", [201, 402]), ("6 s", [201, 40
          absolute=0.01)
 near(mean(path, "latency_max_ms", "--set", "protocol.timeout=700 ms"), 50 + 9 * 700 + 100, "a written timeout is fixed",
      absolute=0.01)
+write("set.ini", open(path, encoding="utf-8").read() + "[nodes a]\nmembers = 1\nprotocol.timeout = 700 ms\n")
+near(mean("set.ini", "latency_max_ms"), 50 + 9 * 700 + 100, "also that of a node set", absolute=0.01)
 
 SILENT = "[failure f]\nkind = mute\nnodes = 0\nkeeps = all\nat = 40 ms\nuntil = 200 ms"
 path = study("kind = complete\nnodes = 2", PULL + "\nannounce = immediate\nover = connection",
