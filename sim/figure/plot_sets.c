@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The node sets that a figure can show. */
-#include <math.h>
 #include <string.h>
 
 #include "figure/plot_roles.h"
 #include "report/format/measure.h"
 #include "report/stored/settings.h"
+#include "report/stored/worst_parts.h"
 #include "scenario/quantity.h"
 #include "scenario/sets/sets.h"
 
@@ -81,30 +81,6 @@ bool plot_variant_lacks_set(const Samples *samples, guint variant, const char *s
     return *set && samples_has_value(samples, load);
 }
 
-typedef struct {
-    const char *set;
-    double harm;
-} RankedSet;
-
-static int by_harm(gconstpointer a, gconstpointer b)
-{
-    const RankedSet *x = a, *y = b;
-    return (x->harm < y->harm) - (x->harm > y->harm);
-}
-
-/* The worst value of a set in any row; a larger result is worse. */
-static double harm_of(const Samples *samples, const char *metric, const char *set)
-{
-    const MetricName *declared = measure_find(metric);
-    double sign = declared && declared->better == BETTER_HIGHER ? -1 : 1;
-    const char *name = plot_cell_name(&(PlotCell){ .set = set }, metric);
-
-    double harm = -INFINITY;
-    FOR_ROWS (row, samples)
-        harm = fmax(harm, sign * samples_value(samples, row.variant, row.point, name));
-    return harm;
-}
-
 char *plot_keep_worst_sets(const Samples *samples, const PlotAsk *ask, const char *metric, GPtrArray *sets, guint most)
 {
     guint count = sets->len;
@@ -113,13 +89,7 @@ char *plot_keep_worst_sets(const Samples *samples, const PlotAsk *ask, const cha
 
     g_auto(GStrv) names = parse_list(shown_metrics(ask, metric));
     const char *decisive = *names && plot_has_sets(samples, *names) ? *names : "delivery_ratio";
-    g_autoptr(GArray) ranked = g_array_new(FALSE, FALSE, sizeof(RankedSet));
-    for (guint i = 0; i < count; i++)
-        g_array_append_vals(ranked, &(RankedSet){ sets->pdata[i], harm_of(samples, decisive, sets->pdata[i]) }, 1);
-
-    g_array_sort(ranked, by_harm);
-    for (guint i = most; i < count; i++)
-        g_ptr_array_remove(sets, (gpointer)g_array_index(ranked, RankedSet, i).set);
+    parts_keep_worst(sets, samples, decisive, most);
 
     g_autofree char *noun = measure_noun(decisive);
     return g_strdup_printf("The figure shows the %u of %u node sets with the worst %s.", most, count, noun);

@@ -7,6 +7,7 @@
 #include "report/stored/headline.h"
 #include "report/stored/latencies.h"
 #include "report/stored/settings.h"
+#include "report/stored/worst_parts.h"
 #include "report/summary/builder_private.h"
 
 #define MESSAGE_COST "all_messages_per_delivery"
@@ -169,22 +170,34 @@ static void add_further_table(TableBuilder *builder)
             "A node can miss a publication because it goes down itself. The ratio of the \"nodes that stayed up\" leaves out those that went down after the publication was sent.");
 }
 
-/* Adds a metric for each part of a kind, such as each node set, below the heading `group`.  Returns the number of parts. */
+/* Adds a metric for each part of a kind, such as each node set, below the heading `group`; of many parts, only the worst.
+ * Returns the number of all parts. */
 static guint add_part_columns(TableBuilder *builder, const char *metric, const char *kind, const char *group)
 {
+    const Samples *samples = builder->samples;
     g_autofree char *prefix = g_strdup_printf("%s[%s.", metric, kind);
-    guint count = 0;
-    for (guint m = 0; m < builder->samples->metrics->len; m++) {
-        const char *name = samples_metric(builder->samples, m);
-        if (!g_str_has_prefix(name, prefix) || settings_hide_tier(builder->samples, name))
-            continue;
-        if (!samples_has_value(builder->samples, name) || count++ >= MAX_PARTS)
-            continue;
+    g_autoptr(GPtrArray) suffixes = g_ptr_array_new();
+    for (guint m = 0; m < samples->metrics->len; m++) {
+        const char *name = samples_metric(samples, m);
+        if (g_str_has_prefix(name, prefix) && !settings_hide_tier(samples, name) &&
+            samples_has_value(builder->samples, name))
+            g_ptr_array_add(suffixes, (gpointer)(name + strlen(metric)));
+    }
 
+    guint count = suffixes->len;
+    parts_keep_worst(suffixes, samples, metric, MAX_PARTS);
+    for (guint i = 0; i < suffixes->len; i++) {
+        g_autofree char *name = g_strconcat(metric, suffixes->pdata[i], NULL);
         g_autofree char *part = g_strndup(name + strlen(prefix), strcspn(name + strlen(prefix), "]"));
-        builder_add_named(builder, name, group, part);
+        builder_add_named(builder, g_intern_string(name), group, part);
     }
     return count;
+}
+
+static void note_omitted_parts(SummaryTable *table, guint parts)
+{
+    if (table && parts > MAX_PARTS)
+        notes_on_omission(table->footnotes, "For each metric, only the worst %d of %u are shown.", MAX_PARTS, parts);
 }
 
 /* Adds a table if the scenario has at least `minimum` sections of this kind. */
@@ -202,9 +215,7 @@ static void add_part_table(TableBuilder *builder, const char *kind, guint minimu
     g_autofree char *title = headline_has_window(samples)
                                  ? g_strdup_printf("%s, publications sent %s", caption, headline_window_words(samples))
                                  : g_strdup(caption);
-    SummaryTable *table = builder_end_table(builder, kind, g_intern_string(title));
-    if (table && parts > MAX_PARTS)
-        notes_on_omission(table->footnotes, "Only %d of %u are shown.", MAX_PARTS, parts);
+    note_omitted_parts(builder_end_table(builder, kind, g_intern_string(title)), parts);
 }
 
 static void add_catch_up_table(TableBuilder *builder)
@@ -215,8 +226,9 @@ static void add_catch_up_table(TableBuilder *builder)
     builder_add(builder, CAUGHT_UP, COLUMN_INTERVALS);
     builder_add_named(builder, CATCH_UP_TIME, NULL,
                       column_group(builder->summary, "time from the restart, 99th percentile", CATCH_UP_TIME));
-    add_part_columns(builder, CAUGHT_UP, "nodes", "caught up, by node set (%)");
-    (void)builder_end_table(builder, "catch-up", "Publications that restarted nodes missed while down");
+    guint parts = add_part_columns(builder, CAUGHT_UP, "nodes", "caught up, by node set (%)");
+    SummaryTable *table = builder_end_table(builder, "catch-up", "Publications that restarted nodes missed while down");
+    note_omitted_parts(table, parts);
 }
 
 void multicast_add_tables(TableBuilder *builder)
