@@ -3,6 +3,7 @@
  * word, the check goes on with the word that was probably meant.  So one pass also finds the errors behind it, and does
  * not report the meant word as missing.  The scenario remains invalid. */
 #pragma once
+#include "core/line_map.h"
 #include "scenario/ini.h"
 
 /* Hints search only this many sections, so that a generated file with an error in each is checked in linear time. */
@@ -43,8 +44,8 @@ void correct_keys(const Ini *file, const Section *section);
 /* ---- model_guess.c ---- */
 
 /* If a workload or protocol has a kind such as `rpc`, returns the error that leads to an example; else NULL.  Free it.
- * It replaces all other errors, because they ask for the parts of a multicast scenario. */
-char *model_guess_error(const Layers *layers, const char *path);
+ * It replaces all other errors, because they ask for the parts of a multicast scenario.  `map` may be NULL. */
+char *model_guess_error(const Layers *layers, const char *path, LineMap *map);
 
 /* Returns the first section of the model that a word such as "zeromq" means; NULL if it means none. */
 const SectionKind *model_guess_section(const char *word);

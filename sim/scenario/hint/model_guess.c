@@ -82,9 +82,9 @@ static void search_layer(const Ini *layer, Faults *faults)
     }
 }
 
-char *model_guess_error(const Layers *layers, const char *path)
+char *model_guess_error(const Layers *layers, const char *path, LineMap *map)
 {
-    g_autoptr(Faults) faults = faults_new(path);
+    g_autoptr(Faults) faults = faults_new_mapped(path, map);
     search_layer(layers->file, faults);
     for (guint i = 0; i < layers->of_variants->len; i++)
         search_layer(layers->of_variants->pdata[i], faults);

@@ -47,7 +47,7 @@ static bool file_parse(JoinFile *file, guint number, const char *const *override
     file->layers = layers_read(ini, overrides, file->errors);
     file->has_variants = ini_section(ini, section_kind("variant"), file->layers->variants[0]) != NULL;
 
-    g_autofree char *guess = faults_count(file->errors) ? model_guess_error(file->layers, file->path) : NULL;
+    g_autofree char *guess = faults_count(file->errors) ? model_guess_error(file->layers, file->path, map) : NULL;
     return !guess || error_set(error, SIM_ERROR_SCENARIO, "%s", guess);
 }
 

@@ -88,6 +88,13 @@ write("shared/fleet.ini", FLEET)
 says(2, "own.ini:4: [overlay] nodes", "an error in the study has its own line", "check",
      write("own.ini", "[scenario]\ninclude = study.ini\n[overlay]\nnodes = few\n"))
 
+says(2, "model.ini:4: [protocol] kind", "so has the error that leads to a communication model", "check",
+     write("model.ini", "[scenario]\ninclude = base.ini\n[protocol]\nkind = amqp\n"))
+says(2, "cases.ini:4: [case b]", "and that of tune about cases", "tune",
+     write("cases.ini", "[scenario]\ninclude = right.ini\n[case a]\n[case b]\nnetwork.loss = 1 %\n"))
+said = banyan("check", write("typo.ini", "[scenario]\nincludes = right.ini\n")).stderr
+check("did you mean 'include'" in said and "paste" not in said, "a misspelt key gets only the right remedy", said)
+
 write("second.ini", "# back\n[scenario]\ninclude = first.ini\n")
 says(2, "second.ini:3: [scenario] include: first.ini would include itself", "a cycle is an error", "check",
      write("first.ini", "[scenario]\ninclude = second.ini\n"))
