@@ -70,6 +70,9 @@ void fits_sockets(const Making *making)
     if (scenario->record.sequence == RECORD_ALWAYS)
         keys_note(record, "sequence",
                   "has no effect with run-on = sockets; use run-on = simulator for a sequence chart");
+    if (scenario->record.requested)
+        keys_note(making_keys(making, "scenario", NULL), "run-on",
+                  "runs on sockets measure neither quorums nor the peak upload; use run-on = simulator for these");
     if (scenario->sets)
         keys_fault(making_keys(making, "nodes", scenario->sets->list[0].name), NULL,
                    "run-on = sockets does not support sets of nodes; remove this section or use run-on = simulator");

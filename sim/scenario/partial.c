@@ -4,6 +4,7 @@
 
 #include "model/model.h"
 #include "scenario/layers.h"
+#include "scenario/sets/tiers.h"
 
 /* Sections with a name OWNER.NAME, which cannot exist without their owner. */
 static const struct {
@@ -63,6 +64,8 @@ static bool lacks_owner(const Layers *layers, const Ini *setting, const Section 
 bool partial_applies(const Layers *layers, const Ini *setting, const Section *section)
 {
     if (!section->name || ini_section(setting, section->type, section->name))
+        return true;
+    if (section->type == section_kind("nodes") && tier_named(setting, section->name)) /* it needs no `members` */
         return true;
     return !partial_missing_key(layers, section) && !lacks_owner(layers, setting, section);
 }

@@ -166,6 +166,13 @@ rows = run("small.ini", "-j", 1, "--set", "network.latency=matrix(rtt.csv, unit 
 equal(rows("SELECT nodes, node FROM membership WHERE run = 1 ORDER BY 2"),
       rows("SELECT 'at-' || site, node FROM site WHERE run = 1 ORDER BY 2"), "sites that are places")
 
+said = " ".join(text("run", "small.ini", "-o", "long", "-j", 1, "--set", "overlay.nodes=30", "--set", "network.sites=30").split())
+check("worst 12 of 29" in said and said.count("at-29") == 1 and said.count("at-12 ") == 1 and "at-17" not in said,
+      "the table of many sets shows the slowest, at the end of the chain", said)
+says(0, "measure neither quorums", "sockets say what they leave out", "check",
+     write("real.ini", SMALL[:SMALL.index("[record]")].replace("sites = 3\n", "")),
+     "--set", "scenario.run-on=sockets", "--set", "scenario.answer=quorum(2/3)")
+
 # ---- errors
 for what, added, part in (
     ("a quorum above 100 %", "[expect q]\nmetric = quorum(101 %)\nop = ge\nvalue = 1\n", ":18: [expect q] metric: unknown metric 'quorum(101 %)'; write a share above 0 and up to 100 %"),

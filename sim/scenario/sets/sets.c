@@ -269,10 +269,16 @@ void making_set(Making *making, const Section *section)
     if (strchr(section->name, '.'))
         keys_fault(section->keys, NULL, "the name has a dot, which separates the parts of keys; use a hyphen");
 
-    if (!keys_given(section->keys, "members"))
-        set->tier = making_tier_named(making, section->name);
-    if (!set->tier)
+    g_autofree char *kinds = keys_given(section->keys, "members") ? NULL : tier_kinds_text(section->name);
+    set->tier = kinds ? tier_named(making->setting, section->name) : TIER_NONE;
+    if (!kinds)
         members_read(making, set, section->keys);
+    else if (!set->tier)
+        keys_fault(section->keys, "members",
+                   "'members' is missing, and only %s has a set '%s' of its own; add 'members', or write the keys in "
+                   "such a variant, as nodes.%s.KEY",
+                   kinds, section->name, section->name);
+
     params_fill(nodes_params + 1, section->keys, set); /* all keys except `members` */
     set_link_fill(set, section->keys);
 }
@@ -365,6 +371,13 @@ void fits_set_named(const Making *making, const Keys *keys, const char *key, con
         keys_fault(keys, key, "the set '%s' has no nodes; give it at least one member", nodes->group);
     if (node_set_exists(sets, nodes->group))
         return;
+
+    if (making->scenario->settings.run_on == RUN_ON_SOCKETS && tier_named(making->setting, nodes->group)) {
+        keys_fault(keys, key, "run-on = sockets does not support the set '%s'; list the nodes, as in 0..2",
+                   nodes->group);
+        return;
+    }
+
     g_autofree char *hint = node_set_hint(sets, nodes->group);
     keys_fault(keys, key, "unknown set of nodes '%s'%s", nodes->group, hint);
 }

@@ -38,16 +38,16 @@ static const char *text_of(const Keys *keys, const Param *key)
 /* ---- the sets ---- */
 
 /* The defaults of the protocol depend on the sets, so its section is not filled yet. */
-static const Param *written_core_key(const Making *making, const char *kind)
+static const Param *written_core_key(const Ini *setting, const char *kind)
 {
-    const Section *section = ini_section(making->setting, section_kind(kind), NULL);
+    const Section *section = ini_section(setting, section_kind(kind), NULL);
     return section ? core_key(section_vocabulary(section).variant) : NULL;
 }
 
-Tier making_tier_named(const Making *making, const char *name)
+Tier tier_named(const Ini *setting, const char *name)
 {
     for (size_t i = 0; i < G_N_ELEMENTS(sections); i++) {
-        const Param *key = written_core_key(making, sections[i]);
+        const Param *key = written_core_key(setting, sections[i]);
         if (key && strcmp(name, key->name) == 0)
             return TIER_CORE;
         if (key && strcmp(name, SET_CLIENTS) == 0)
@@ -84,7 +84,7 @@ static void tier_add(Making *making, const Keys *keys, const char *name)
     if (!set)
         return;
 
-    set->tier = making_tier_named(making, name);
+    set->tier = tier_named(making->setting, name);
     set_link_fill(set, making->none);
 }
 
@@ -96,7 +96,7 @@ void making_tiers(Making *making)
     const Keys *deciding = NULL;
     const char *core = NULL;
     for (size_t i = 0; i < G_N_ELEMENTS(sections); i++) {
-        const Param *key = written_core_key(making, sections[i]);
+        const Param *key = written_core_key(making->setting, sections[i]);
         const Keys *keys = making_keys(making, sections[i], NULL);
         if (key)
             tier_add(making, keys, key->name);

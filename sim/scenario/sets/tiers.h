@@ -15,8 +15,8 @@ const Param *core_key(const Variant *kind);
 /* Returns the value of that key; NULL if the scenario has no tiers. */
 const Nodes *scenario_core(const Scenario *scenario);
 
-/* Returns the tier whose set has this name in the scenario that is being made. */
-Tier making_tier_named(const Making *making, const char *name);
+/* Returns the tier whose set has this name with the overlay and protocol of a setting. */
+Tier tier_named(const Ini *setting, const char *name);
 
 /* Adds the sets of the tiers.  Call it when the number of nodes is known. */
 void making_tiers(Making *making);

@@ -94,11 +94,23 @@ def errors():
             "overlay", "overlay = all")
     refuses("a row that lacks a set", BROKER + "[failure f] kind = crash; nodes = nodes(brokers); [variant one] "
             "protocol.brokers = 1; [variant mesh] protocol.kind = flood", "nodes", "protocol 'broker'", "[nodes brokers]")
+    refuses("keys for a set that a row lacks", BROKER + "[nodes brokers] network.upload = 1 Gbit/s; [variant one] "
+            "protocol.brokers = 1; [variant mesh] protocol.kind = flood", "[nodes", "as nodes.brokers.KEY")
+    refuses("such a set on sockets", BROKER.replace("nodes = yes", "nodes = no") + "[scenario] run-on = sockets; "
+            "[failure f] kind = crash; nodes = nodes(brokers)", "nodes", "sockets", "list the nodes")
 
     done = banyan("run", scenario(RELAYS + "core = nodes(s); uplinks = 6; [network] sites = 4; "
                                   "[nodes s] members = place(0)"), "-o", "small")
     check(done.returncode and "larger set" in done.stdout + done.stderr, "a run refuses a core that it finds too small",
           done.stderr)
+
+
+def swept_keys():
+    # The broker sends 1,000 B to 18 clients, one after the other, and the latency is 10 ms.
+    rows = run(scenario(BROKER + "brokers = 1; over = datagram; heartbeat = 1 h; [network] header = 0 B; "
+                        "[sweep] nodes.brokers.network.upload = 1 Mbit/s, 8 Mbit/s"), "-j", 1)
+    equal(rows("SELECT round(value) FROM metric WHERE name = 'latency_max_ms' ORDER BY run"),
+          [(20 + 18 * 8,), (20 + 18,)], "a sweep gives keys to the brokers without a section")
 
 
 def figures():
@@ -114,7 +126,7 @@ def figures():
               f"a figure has a set only where it has a value, with the hub {hub}")
 
 
-for part in members, uses, errors, figures:
+for part in members, uses, swept_keys, errors, figures:
     part()
 check(all(part in text("explain", "broker") for part in ("retain", "ack-timeout")), "explain shows both brokers")
 end()
