@@ -123,8 +123,8 @@ def goals():
           "also if another row fails earlier")
     equal(verdict("at = 100 s; [nodes low] members = 4..12; " + GOAL, "delivery_ratio[nodes.low]"),
           (False, round(6 / 9, 9)), "also for a node set")
-    Path("late.csv").write_text("time,node,event\n" + "".join(f"0,{node},up\n" for node in range(40)) + "100,1,down\n")
-    equal(verdict(GOAL, failure="[failure t] kind = churn; trace = late.csv; "), missed,
+    Path("late.csv").write_text("time,node,event\n0,a,up\n100,a,down\n200,a,up\n")
+    equal(verdict(GOAL, failure="[failure t] kind = churn; trace = late.csv; nodes = 1; "), missed,
           "also if a trace has the crash")
     equal(verdict("at = 100 s; " + GOAL + "op = le")[1], round((100 * 39 + 10 * 26) / (100 * 39 + 10 * 38), 9),
           "an upper limit judges only the whole stream")
