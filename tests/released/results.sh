@@ -24,6 +24,7 @@ has_all_rows() {
         columns=$(old "SELECT group_concat(name) FROM pragma_table_info('$table')")
         only="run IN (SELECT id FROM old.run)"
         [[ $columns != *replication* ]] || only="replication IN (SELECT replication FROM old.run)"
+        [ "$table" != percentile ] || only=true # its rows belong to no single run
         sql+="SELECT '$table', * FROM (SELECT $columns, count(*) FROM old.$table GROUP BY $columns
               EXCEPT SELECT $columns, count(*) FROM main.$table GROUP BY $columns);"
         sql+="SELECT '$table' WHERE (SELECT count(*) FROM old.$table) <> (SELECT count(*) FROM main.$table WHERE $only);"

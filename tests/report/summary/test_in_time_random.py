@@ -18,31 +18,37 @@ FAMILIES = ("[scenario] replications = 3; [record] deliveries = yes; [variant tr
             "[variant repaired] protocol.kind = tree; protocol.repair = neighbor; protocol.recover = yes; "
             "[variant flood]; [variant pull] protocol.kind = mesh-pull; [failure f] at = 2.5 s; ")
 FAILURES = {
-    "crashes and loss": ("kind = crash; fraction = 20 %; [network] loss = 2 %", 10),
-    "churn": ("kind = churn; until = 7.5 s; session = exponential(8 s); downtime = exponential(1 s)", 7.5),
-    "a partition and a deadline": ("kind = partition; nodes = 1..9; until = 5.5 s; [scenario] deadline = 450 ms", 5.5),
+    "crashes and loss": "kind = crash; fraction = 20 %; [network] loss = 2 %",
+    "churn": "kind = churn; until = 7.5 s; session = exponential(8 s); downtime = exponential(1 s)",
+    "a partition and a deadline": "kind = partition; nodes = 1..9; until = 5.5 s; [scenario] deadline = 450 ms",
 }
 
 
-def counted_shares(rows: Callable, run_id: int, until: float, limits: list[float]) -> list[float]:
-    """Counts the deliveries to the nodes that were up at a publication of the failure."""
+def counted_shares(rows: Callable, run_id: int, limits: list[float]) -> list[float]:
+    """Counts the deliveries to the nodes that were up at a publication, from the start of the failure to the end."""
     changes = rows("SELECT time_s, node, kind FROM event WHERE run = ? AND kind IN ('down', 'up') ORDER BY 1", run_id)
+
+    def went_down(receiver: int, published: float, arrived: float) -> bool:
+        """A copy that follows the receiver's own downtime is never in time."""
+        return any(node == receiver and kind == "down" and published < time <= arrived for time, node, kind in changes)
+
     expected, latencies = 0, []
-    for second in (second for second in range(10) if 2.5 <= second < until):
+    for second in range(3, 10):
         states = {node: kind for time, node, kind in changes if time <= second}
         receivers = {node for node in range(1, 40) if states.get(node) != "down"}
         arrivals = rows("SELECT node, delivered_s FROM delivery WHERE run = ? AND published_s = ?", run_id, second)
-        latencies += [1000 * (time - second) for node, time in arrivals if node in receivers]
+        latencies += [1000 * (time - second) for node, time in arrivals
+                      if node in receivers and not went_down(node, second, time)]
         expected += len(receivers)
     return [sum(latency <= limit for latency in latencies) / expected for limit in limits]
 
 
-def mean_shares(rows: Callable, variant: str, until: float, limits: list[float]) -> list[float]:
+def mean_shares(rows: Callable, variant: str, limits: list[float]) -> list[float]:
     runs = rows("SELECT id FROM run WHERE variant = ?", variant)
-    return list(map(fmean, zip(*(counted_shares(rows, run_id, until, limits) for run_id, in runs))))
+    return list(map(fmean, zip(*(counted_shares(rows, run_id, limits) for run_id, in runs))))
 
 
-def single_deliveries(what: str, failure: str, until: float) -> None:
+def single_deliveries(what: str, failure: str) -> None:
     rows = run(scenario(MESH + FAMILIES + failure), "-j", 1)
     table = ask("compare", "out")["in_time"]
 
@@ -51,15 +57,15 @@ def single_deliveries(what: str, failure: str, until: float) -> None:
     bucket_ends = [limit * (1 + BUCKET_WIDTH) for limit in table["limits_ms"]]
 
     for row in table["rows"]:
-        lows = mean_shares(rows, row["variant"], until, bucket_starts)
-        highs = mean_shares(rows, row["variant"], until, bucket_ends)
+        lows = mean_shares(rows, row["variant"], bucket_starts)
+        highs = mean_shares(rows, row["variant"], bucket_ends)
         cells = list(zip(lows, row["shares"], highs))
         check(cells and all(low - ROUNDING <= share <= high + ROUNDING for low, share, high in cells),
               f"{what}: {row['variant']} has the shares of its single deliveries", cells)
 
 
 def outputs(*options: object) -> tuple:
-    rows = run(scenario(MESH + FAMILIES + FAILURES["churn"][0] + "; [record] deliveries = no"), "-j", 1, *options)
+    rows = run(scenario(MESH + FAMILIES + FAILURES["churn"] + "; [record] deliveries = no"), "-j", 1, *options)
     histograms = rows("SELECT * FROM histogram WHERE name = 'latency_since' ORDER BY run, low")
     return histograms, text("compare", "out", "--details")
 
@@ -98,8 +104,8 @@ def false_winners(runs: int, sweep: str = "") -> None:
     print("#", sorted(counts.items()))
 
 
-for name, (keys, failure_end) in FAILURES.items():
-    single_deliveries(name, keys, failure_end)
+for name, keys in FAILURES.items():
+    single_deliveries(name, keys)
 paths_agree()
 false_winners(5)
 false_winners(10)

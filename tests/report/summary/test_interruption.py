@@ -228,8 +228,10 @@ def a_total_failure_has_no_overall_ratio():
 
 
 def a_winner_outside_the_failure_has_a_note() -> None:
-    for nodes, wanted in ("0", ["the source"]), ("1, 2", ["all receivers"]), ("2", []):
-        document(f"{RELAY}; nodes = {nodes} [variant near] label = near [variant far] network.latency = 20 ms")
+    """The publications of a dead source count as missed, so only absent receivers hide a failure."""
+    for nodes, wanted in ("0", []), ("1, 2", ["all receivers"]), ("2", []):
+        document(f"{RELAY}; nodes = {nodes}; recover-after = 3 s "
+                 "[variant near] label = near [variant far] network.latency = 20 ms")
         shown = text("compare", "out", "--format", "md")
         equal(re.findall(r"(the source|all receivers)[^.]*the latency counts", shown), wanted, f"a crash of {nodes}")
 
