@@ -7,7 +7,7 @@ from due to done of exactly that share.  The headline of a scenario is the first
 figure.  The laws read only what a user gets, and recount from results.db.
 
 plan      The denominator follows from the plan and the failures, so it is equal for all variants.
-same-set  The time describes exactly the work that the ratio counts.
+same-set  The time describes exactly the work that the ratio counts, except for copies after a receiver's downtime.
 deadline  With a deadline d, the ratio is the ratio without it, times the latency CDF at d.
 harm      A longer outage, or more loss, does not improve the headline beyond noise.
 due       The time runs from when the work was due, and a healthy system is not called late.

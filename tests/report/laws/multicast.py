@@ -110,13 +110,12 @@ def presence(results, run):
 
 
 def recount(results, run, ratio):
-    """Returns the number of expected deliveries, and the delays (ms) of those made: all, and those without a break."""
+    """Returns the number of expected deliveries, and the delays (ms) of those made: without, and after a downtime."""
     present, source_down = presence(results, run)
     due = [INTERVAL_S * number for number in range(PUBLICATIONS)]
 
-    (first, last), = results.rows("SELECT first_due_during_s, last_due_during_s FROM run_facts WHERE run = ?", run)
-    if ratio != "delivery_ratio" and first is not None:
-        due = [time for time in due if first <= time <= last]
+    if ratio != "delivery_ratio":
+        due = [time for time in due if time >= (results.value(run, "window_start_s") or 0)]
     present_until = {(time, node): end for time in due for node, periods in present.items()
                      for begin, end in periods if begin <= time < end}
     for time in due:
@@ -124,14 +123,17 @@ def recount(results, run, ratio):
         if is_unsent and not any((time, node) in present_until for node in present):
             present_until |= {(time, node): time for node in present}
 
-    delays, unbroken = [], []
+    crashes = results.rows("SELECT node, time_s FROM event WHERE run = ? AND kind = 'down'", run)
+    unbroken, resumed = [], []
     for number, node, time in results.rows("SELECT publication, node, delivered_s FROM delivery WHERE run = ?", run):
         published = INTERVAL_S * number
         if (published, node) in present_until:
-            delays.append(1e3 * (time - published))
-            if time < present_until[published, node]:
-                unbroken.append(delays[-1])
-    return len(present_until), (delays, unbroken)
+            end = present_until[published, node]
+            if time < end:
+                unbroken.append(1e3 * (time - published))
+            elif (node, end) in crashes:
+                resumed.append(1e3 * (time - published))
+    return len(present_until), unbroken, resumed
 
 
 def latency_bins(results, run):
@@ -140,7 +142,7 @@ def latency_bins(results, run):
 
 def plan(results, ratio):
     for variant, run in each_run(results):
-        expected, _ = recount(results, run, ratio)
+        expected, _, _ = recount(results, run, ratio)
         if (results.denominator(run, ratio) or 0) != expected:
             yield f"{variant}: {ratio} divides by {results.denominator(run, ratio)}, the plan has {expected}"
 
@@ -150,13 +152,16 @@ def same_set(results, ratio, time):
     for variant, run in each_run(results):
         delivered = results.numerator(run, "delivery_ratio") or 0
         timed = sum(count for _, _, count in latency_bins(results, run))
-        if delivered != timed:
-            yield f"{variant}: {delivered:.0f} deliveries count, {timed} have a latency"
+        _, _, resumed = recount(results, run, "delivery_ratio")
+        if delivered != timed + len(resumed):
+            yield f"{variant}: {delivered:.0f} deliveries count, {timed} have a latency, {len(resumed)} follow a downtime"
 
         counted, shown = results.numerator(run, ratio), results.value(run, time) or 0
-        wanted = [statistic(delays) for delays in recount(results, run, ratio)[1] if counted and len(delays) == counted]
-        if counted and not any(math.isclose(value, shown, rel_tol=0.02) for value in wanted):
-            yield f"{variant}: {time} = {shown:.0f} stands beside {ratio}, whose deliveries have {wanted}"
+        _, unbroken, resumed = recount(results, run, ratio)
+        if (counted or 0) != len(unbroken) + len(resumed):
+            yield f"{variant}: {ratio} counts {counted} deliveries, the table has {len(unbroken) + len(resumed)}"
+        elif unbroken and not math.isclose(statistic(unbroken), shown, rel_tol=0.02):
+            yield f"{variant}: {time} = {shown:.0f} stands beside {ratio}, whose deliveries have {statistic(unbroken)}"
 
 
 def deadline(results, run_again, short_ns):
@@ -168,12 +173,12 @@ def deadline(results, run_again, short_ns):
         limited = run_again("--set", f"scenario.deadline={limit} ns", "--format", "none")
         for row, runs in results.runs.items():
             for run, other in zip(runs, limited.runs[row]):
-                timed = sum(count for _, _, count in bins[run])
-                in_time = sum(count for low, _, count in bins[run] if low <= limit)
-                wanted = (results.numerator(run, "delivery_ratio") or 0) * in_time / max(timed, 1)
+                _, _, resumed = recount(results, run, "delivery_ratio")
+                wanted = sum(count for low, _, count in bins[run] if low <= limit)
+                wanted += sum(1e6 * delay <= limit for delay in resumed)
                 got = limited.numerator(other, "delivery_ratio") or 0
                 if abs(got - wanted) > 1e-6:
-                    yield f"{row[0]}: {got} deliveries within {limit / 1e9:.3g} s, ratio times CDF gives {wanted:.1f}"
+                    yield f"{row[0]}: {got} deliveries within {limit / 1e9:.3g} s, the run without a deadline has {wanted}"
 
 
 def harm(results, ratio, mild, harsh):

@@ -26,7 +26,7 @@ write '[scenario]' 'replications = 2' '[overlay]' 'kind = chain' 'nodes = 11' '[
     '[variant b]' 'overlay.kind = complete' '[sweep]' 'network.loss = 0 % .. 40 % step 1 %'
 shows 0 ' 0 % a .* 40 % a .* 60 of 82' "a long sweep is thinned, and keeps both ends" joined run s.ini -j 1 --fresh
 says five-metrics 'maximum .*duplicates .* [0-9].*\(%\).* median ' "the metrics of answer precede the main table"
-says runs-without-value '[0-9]\* .* \* [^*]* [0-9-]+ of 10 ' "runs without a value are marked"
+says runs-without-value '[0-9]\* .* \* [^*]* [0-9] of the 10 runs ' "runs without a value are marked"
 
 # ---- marks ----
 says deadline 'deadline .*stalled 9[12]\.[0-9] [^*]*\* 80\.0\* .*\* ' "a p99 says which deliveries it covers"
