@@ -154,7 +154,7 @@ def same_set(results, ratio, time):
         timed = sum(count for _, _, count in latency_bins(results, run))
         _, _, resumed = recount(results, run, "delivery_ratio")
         if delivered != timed + len(resumed):
-            yield f"{variant}: {delivered:.0f} deliveries count, {timed} have a latency, {len(resumed)} follow a downtime"
+            yield f"{variant}: {delivered:.0f} deliveries count, {timed} have a latency, {len(resumed)} need none"
 
         counted, shown = results.numerator(run, ratio), results.value(run, time) or 0
         _, unbroken, resumed = recount(results, run, ratio)
@@ -178,7 +178,7 @@ def deadline(results, run_again, short_ns):
                 wanted += sum(1e6 * delay <= limit for delay in resumed)
                 got = limited.numerator(other, "delivery_ratio") or 0
                 if abs(got - wanted) > 1e-6:
-                    yield f"{row[0]}: {got} deliveries within {limit / 1e9:.3g} s, the run without a deadline has {wanted}"
+                    yield f"{row[0]}: {got} deliveries within {limit / 1e9:.3g} s, the latencies give {wanted}"
 
 
 def harm(results, ratio, mild, harsh):

@@ -18,7 +18,8 @@ OF_FAILURE = {"before": ("delivery_ratio_before", 100), "during": ("delivery_rat
 
 
 def screen(scenario, *options):
-    done = banyan("run", scenario, "-o", "out", "--fresh", "-j", 1, *options)
+    shutil.rmtree("out", ignore_errors=True)
+    done = banyan("run", scenario, "-o", "out", "-j", 1, *options)
     return done.stdout + done.stderr
 
 
@@ -53,7 +54,8 @@ def failure_tables():
                         dict(before=100, during=100, end=100))
     check(2000 <= recover["p99"] < 4000, "the recovered publications are late", recover)
 
-    outage = dict(before=100, during=66.7, after=100, end=100, overall=86.7, p99=30, gap=4)
+    # The stream lasts until 10 s after the outage, so 4 of 17 publications miss a third of the receivers.
+    outage = dict(before=100, during=66.7, after=100, end=100, overall=92.2, p99=30, gap=4)
     expect("outage-erased-by-deadline", "26 of 39", outage, outage)
     expect("outage-of-two-failures", "the time between them does not count", {**outage, "gap": 5, "overall": 94.4})
     expect("phase-since-drops-the-loss", "the next burst comes after 30 s", dict(end=100, gap=29.9))

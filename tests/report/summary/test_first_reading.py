@@ -12,10 +12,10 @@ TREE = "[overlay]; kind = kary-tree; arity = 2; nodes = 63; [protocol]; kind = t
 STREAM = "[workload w]; kind = publish; publications = 10; interval = 200 ms"
 
 
-def run(scenario, *options, network="latency = 10 ms"):
+def run(scenario, *options, network="latency = 10 ms", status=0):
     source = f"[scenario]; replications = 3; [network]; {network}; {scenario}\n"
     done = banyan("run", write("s.ini", source.replace("; ", "\n")), "-o", "out", "--fresh", "-j", 1, *options)
-    assert done.returncode == 0, done.stderr
+    assert done.returncode == status, done.stderr
     return done
 
 
@@ -51,15 +51,18 @@ def a_short_overload_is_marked():
 
 
 def a_lost_source_is_no_success():
-    """In both variants, the receivers get 3 of the 10 publications."""
-    shown = run(f"{TREE}; {STREAM}; [failure f]; nodes = 0; at = 0.5 s; [variant crashed]; failure.f.kind = crash; "
-                "[variant cut-off]; failure.f.kind = partition; "
-                "[expect reliable]; metric = delivery_ratio; of = crashed; op = ge; value = 99 %").stdout
-    equal([row[-1] for row in terminal_rows(shown)[:2]], [">1,400"] * 2,
-          "a source that stays down interrupts the stream like one that is cut off")
-    equal([row[1] for row in terminal_rows(shown)[2:4]], ["100.0*", "30.0"], "its overall ratio has a star")
-    check(re.search(r" \* \D*7\D+10\b.* 1 of 1\b.*reliable", words(shown)),
-          "a note and the met goal say what is left out", shown)
+    """In both variants, the receivers get 3 of the 10 publications, and none after the failure."""
+    keys = (f"{TREE}; {STREAM}; [failure f]; nodes = 0; at = 0.5 s; [variant crashed]; failure.f.kind = crash; "
+            "[variant cut-off]; failure.f.kind = partition")
+    rows = terminal_rows(run(keys).stdout)[:2]
+    check(all(">1,400" in row for row in rows),
+          "a source that stays down interrupts the stream like one that is cut off", rows)
+    equal([row[1] for row in rows], ["0.0"] * 2, "nothing arrives from the failure on")
+    equal([row[1] for row in terminal_rows(run(keys, "--metric", "delivery_ratio").stdout)[:2]], ["30.0"] * 2,
+          "the overall ratio counts the publications that were due")
+
+    goal = "[expect reliable]; metric = delivery_ratio; of = crashed; op = ge; value = 99 %"
+    check("[expect reliable]" in run(f"{keys}; {goal}", status=3).stderr, "the goal is missed")
 
 
 def only_an_unlimited_network_is_called_so():

@@ -114,7 +114,7 @@ def late_copies_are_no_missing_copies():
 
 
 def a_note_names_only_its_own_table():
-    study("[failure f] kind = crash; nodes = 0; at = 2.5 s; recover-after = 2 s; [variant a]; "
+    study("[failure f] kind = crash; nodes = 1, 2; at = 2.5 s; recover-after = 2 s; [variant a]; "
           "[variant b] overlay.kind = ring")
     notes = text("compare", "out", "--format", "markdown", "--metric", "bytes_per_byte").partition("\n|")[2]
     check("cost counts" in notes and "latency" not in notes, "the note on a cost does not speak of the latency", notes)
