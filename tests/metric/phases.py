@@ -119,15 +119,19 @@ def gaps_of(times, arrivals):
         yield times[-1] - times[bisect.bisect_right(times, previous)], True
 
 
-def with_skipped(publications, planned):
-    """Adds the planned publications of each source from its first real one on.  Each workload needs its own source."""
-    first = {}
-    for publication in publications:
-        first.setdefault(publication.source, publication.time)
+def was_sent(publication, events):
+    """False if the source was down when the publication was due."""
+    changes = [event for event in events if event.node == publication.source and event.kind in ("down", "up")
+               and event.time <= publication.time]
+    return not changes or changes[-1].kind == "up"
 
-    made = {(p.time, p.source) for p in publications}
-    skipped = [p for p in planned if (p.time, p.source) not in made and p.time > first.get(p.source, math.inf)]
-    return sorted(publications + skipped)
+
+def awaited(publications, sent):
+    """The due publications of each source from its first sent one on.  Each workload needs its own source."""
+    first = {}
+    for publication in sent:
+        first.setdefault(publication.source, publication.time)
+    return [p for p in publications if p.time >= first.get(p.source, math.inf)]
 
 
 def longest_gap(db, run, publications, events):
@@ -155,23 +159,27 @@ def read_run(db, run):
 def measure_run(db, run, settings, planned=()):
     """The values of one run.  Checks them against the metrics that the run has stored.
 
-    If a source fails, `planned` must have the publications of the same run without failures."""
+    `planned` may have the publications of the same run without failures.  All of them must be due here too."""
     publications, events = read_run(db, run)
     stored = {name: rest for name, *rest in db.execute(
         "SELECT name, value, numerator, denominator FROM metric WHERE run = ?", (run,))}
-    if len(publications) != stored["publications"][0]:
+    if len(publications) != stored["publications"][0] + stored["publications_skipped"][0]:
         sys.exit("the results need [record] deliveries = yes")
     if not publications:
         return {}
+
+    sent = [publication for publication in publications if was_sent(publication, events)]
+    assert len(sent) == stored["publications"][0], run
+    assert {(p.time, p.source) for p in planned} <= {(p.time, p.source) for p in publications}, run
 
     counts = phase_counts(publications, windows_of(settings, events, publications))
     values = {phase: delivered / expected for phase, (delivered, expected) in counts.items() if expected}
     if values:
         assert [sum(column) for column in zip(*counts.values())] == stored["delivery_ratio"][1:], run
-    values["pause_ms"] = max((b.time - a.time for a, b in zip(publications, publications[1:])), default=0) / 1e6
+    values["pause_ms"] = max((b.time - a.time for a, b in zip(sent, sent[1:])), default=0) / 1e6
 
     if "delivery_gap_max_ms" in stored and not any(key.startswith("group.") for key in settings):
-        length, is_open = longest_gap(db, run, with_skipped(publications, planned), events)
+        length, is_open = longest_gap(db, run, awaited(publications, sent), events)
         assert abs(length / 1e6 - stored["delivery_gap_max_ms"][0]) < 1e-3, run
         values.update(gap_ms=length / 1e6, gap_ended=float(not is_open))
     return values

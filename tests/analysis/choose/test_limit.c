@@ -127,8 +127,9 @@ static void leavers_do_not_bound_those_that_stay(void)
 #define PICK(random, ...) \
     ((const char *[]){ __VA_ARGS__ })[g_rand_int_range(random, 0, G_N_ELEMENTS(((const char *[]){ __VA_ARGS__ })))]
 
-/* The built-in protocols that `choose` does not search. */
-#define VARIANT(protocol, overlay) "[variant " protocol "]\nprotocol.kind = " protocol "\noverlay.kind = " overlay "\n"
+/* The built-in protocols that `choose` does not search.  Under loss, they must state their transport. */
+#define VARIANT(protocol, overlay) \
+    "[variant " protocol "]\nprotocol.kind = " protocol "\nprotocol.over = datagram\noverlay.kind = " overlay "\n"
 #define NO_FAMILIES \
     VARIANT("lookup", "chord") \
     VARIANT("managed-flood", "ring") \
