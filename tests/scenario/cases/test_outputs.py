@@ -70,16 +70,24 @@ check(in_order(kinds.split("Cases")[0], "Overlay", "random-regular", "case", "Pr
 
 # ---- the headline ----
 
+
+def ratio_of_tree(case, begin, until):
+    [(ratio,)] = query("out")(
+        "SELECT avg(ratio) FROM (SELECT 100.0 * sum(delivered) / sum(expected) AS ratio FROM publication JOIN run "
+        "ON run.id = publication.run WHERE variant IN ('tree', 'default') AND point ->> 'case' = ? AND "
+        "published_s >= ? AND published_s < ? GROUP BY run.id)", case, begin, until)
+    return ratio
+
+
 for name, scenario in ("variants", STUDY), ("no variants", {title: keys for title, keys in STUDY.items()
                                                             if title not in VARIANTS} | {"protocol": {"kind": "tree"}}):
     shown = screen("run", scenario, "--set=record.deliveries=yes")
     for case, label, begin, until in ("split", "split", 2, 3), ("crash", "mass crash", 4, 99):
-        [(ratio,)] = query("out")(
-            "SELECT avg(ratio) FROM (SELECT 100.0 * sum(delivered) / sum(expected) AS ratio FROM publication JOIN run "
-            "ON run.id = publication.run WHERE variant IN ('tree', 'default') AND point ->> 'case' = ? AND "
-            "published_s >= ? AND published_s < ? GROUP BY run.id)", case, begin, until)
-        cell = re.search(rf"{label} (?:tree )?([\d.]+)", below_setup(shown))[1]
-        near(float(cell), ratio, f"with {name}, the headline of '{case}' covers its own failure", absolute=0.051)
+        cells = re.findall(r"[\d.]+", re.search(rf"{label} (?:tree )?([\d.].*)", below_setup(shown))[1])
+        near(float(cells[0]), ratio_of_tree(case, 2, 99),
+             f"with {name}, the headline of '{case}' begins at the study's first failure", absolute=0.051)
+        near(float(cells[3]), ratio_of_tree(case, begin, until), "and the ratio during its own stands beside it",
+             absolute=0.051)
 
 # ---- figures and the report ----
 
