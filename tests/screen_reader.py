@@ -42,7 +42,7 @@ def column_spans(lines):
 
 
 def heading_of(span, lines):
-    """Returns "group: heading", or the heading alone."""
+    """Returns "group: heading", or the heading alone.  Joins a word that is divided at the end of a line."""
     pieces = []
     for line in reversed(lines):
         for found in PHRASE.finditer(line):
@@ -50,7 +50,7 @@ def heading_of(span, lines):
                 is_rule = found[0].startswith("─")
                 pieces.insert(0, ":" if is_rule else found[0])
                 span = found.span() if is_rule else span
-    return " ".join(pieces).replace(" :", ":")
+    return re.sub(r"(?<=[a-z])- ", "", " ".join(pieces)).replace(" :", ":")
 
 
 def rows_of(block):
