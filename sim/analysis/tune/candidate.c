@@ -147,7 +147,6 @@ static bool decides(const Tuner *tuner, Candidate *setting, Evidence evidence, c
     setting->goal = goal;
     setting->judgement = judgement;
     setting->judgement.expect = goal;
-    setting->endless = judgement.verdict.lacks_end;
     setting->cases = (Estimate){ 0 };
     return true;
 }
@@ -257,9 +256,10 @@ static bool is_lower_bound(const Samples *samples, RowId row, const Expect *goal
 static void describe_goal(const Samples *samples, Candidate *setting, RowId row)
 {
     RowVerdict verdict = expectation_in_row(setting->goal, samples, row);
-    setting->value = setting->endless ? (Estimate){ .value = NAN, .low = NAN, .high = NAN } : verdict.observed;
+    bool lacks_end = setting->judgement.verdict.lacks_end;
+    setting->value = lacks_end ? (Estimate){ .value = NAN, .low = NAN, .high = NAN } : verdict.observed;
     setting->value.cut = is_lower_bound(samples, row, setting->goal);
-    setting->in_time = verdict.is_of_share && !setting->endless ? verdict.judged : (Estimate){ 0 };
+    setting->in_time = verdict.is_of_share && !lacks_end ? verdict.judged : (Estimate){ 0 };
 
     const char *metric = setting->goal->metric;
     if (metric_is_delivery_latency(measure_find(metric)))

@@ -47,7 +47,6 @@ typedef struct {
     Judgement judgement;    /* of `goal` or `cases`, in the runs that decide */
     bool unprovable;        /* not even replications-max runs without a miss could prove one of its goals */
     bool overloaded;        /* by the rule of report/judge/overload.h, whatever its state */
-    bool endless;           /* it misses `goal`, because the period that it limits does not end in a run */
     bool few_crashes;       /* it is not proven, because too few runs have sampled a crash */
     const char *absence;    /* why no run has a delivery to count (report/stored/absence.h); else NULL */
     bool needs_bound;       /* it has a goal of exactly 0 or 100 % whose value may depend on chance */

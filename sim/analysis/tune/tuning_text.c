@@ -188,7 +188,7 @@ static const char *verdict_of(const Tuning *tuning, const Candidate *setting)
         return setting->absence;
     if (isnan(setting->cost.value))
         return "cost unknown";
-    if (setting->endless)
+    if (setting->judgement.verdict.lacks_end)
         return "runs lack a value";
     if (setting->state == CANDIDATE_MISSES && setting->cases.count)
         return "covers too little";
@@ -302,7 +302,7 @@ static void explain_row(Document *document, const Candidate *setting)
         document_note(
             document, "",
             "An \"undecided\" setting has too few runs for a verdict. It got no more, because it costs too much to win.");
-    if (setting->state == CANDIDATE_MISSES && !setting->endless && !setting->cases.count)
+    if (setting->state == CANDIDATE_MISSES && !setting->judgement.verdict.lacks_end && !setting->cases.count)
         document_note(document, "", "\"Misses\" means that the setting does not meet a goal.");
     if (rests_on_bound(setting))
         document_note(document, "", GOAL_BOUND_LEGEND);
@@ -363,7 +363,7 @@ static void add_cases(Document *document, const Tuning *tuning)
 static void add_endless(Document *document, const Tuning *tuning)
 {
     for (const Candidate *s = tuning->settings; s < tuning->settings + tuning->count; s++) {
-        if (!s->endless)
+        if (!s->judgement.verdict.lacks_end)
             continue;
 
         const MetricName *declared = measure_find(s->goal->metric);

@@ -92,6 +92,8 @@ static const char *difference_to_tables(const Samples *samples, const Expect *go
 {
     if (expectation_has_mean_cost(goal, samples))
         return " (mean of the runs)";
+    if (expectation_limits_maximum(goal))
+        return " (all runs)";
     if (expectation_from_failure(goal, samples))
         return " (overall and " FROM_FAILURE ")";
 
@@ -144,7 +146,7 @@ static const GoalRow *verdict_at(const Stretch *stretch, guint index)
 
 static bool is_met(const Stretch *stretch)
 {
-    return verdict_at(stretch, stretch->first)->outcome <= OUTCOME_MET_IN_PART;
+    return goals_are_met(stretch->out->study->samples, series_row(stretch->out->series, stretch->first));
 }
 
 static void append_coverage(const Sentence *sentence, const Stretch *stretch)
