@@ -5,7 +5,7 @@ import re
 
 from document_reader import NUMBER, markdown_tables, markdown_text, number
 
-CONDITIONS = ("Source", "Overload", "Backlog", "Unequal", "Period", "Workloads", "Deadline", "Timing")
+CONDITIONS = ("Source", "Overload", "Backlog", "Unequal", "Workloads", "Deadline", "Timing")
 RANKED = "(?:The answer|Other results|With .*), the best first:"
 SINGLE = r"((?:By|.*, by) .*? from .*? to .*?|The goals? .*): (.*)\."
 PLACES = r"(?:throughout|(?:at|from|up to|down to) (?:[^;,()]|, (?=[\df]|at ))*)"

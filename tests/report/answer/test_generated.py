@@ -96,11 +96,19 @@ def check_differences(document):
             assert cell.endswith("?") == (row[-1] not in NAMES), (cell, row)
 
 
-rng = random.Random(1)
-for _ in range(400 if SLOW else 40):
-    lines = (f"[scenario] replications = {rng.choice([1, 3, 5, 8])}; seed = {rng.randrange(1000)}; " + BASE
-             + rng.choice(CONDITIONS)
-             + "".join(f"[variant {name}] {rng.choice(DESIGNS)}; " for name in NAMES[:rng.choice([2, 2, 3, 8])]))
+def studies():
+    rng = random.Random(1)
+    for _ in range(400 if SLOW else 40):
+        yield (f"[scenario] replications = {rng.choice([1, 3, 5, 8])}; seed = {rng.randrange(1000)}; " + BASE
+               + rng.choice(CONDITIONS)
+               + "".join(f"[variant {name}] {rng.choice(DESIGNS)}; " for name in NAMES[:rng.choice([2, 2, 3, 8])]))
+
+    # A dead source gives 0 %.  Only a variant without any delivery has a cost without a value.
+    yield (f"[scenario] replications = 3; {BASE}[variant design-a] {DESIGNS[0]}; "
+           f"[variant design-b] {DESIGNS[0]}; network.loss = 100 %; ")
+
+
+for lines in studies():
     run(scenario(lines), "-j", 1)
     printed = text("compare", "out", "--format", "md")
     try:

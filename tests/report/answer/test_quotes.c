@@ -106,8 +106,8 @@ static void beside_a_chosen_subject_a_value_differs_by_a_third(void)
 #define BESIDE(subject, one, other) one "; row b" other GOAL(subject, le, 99)
 #define ALONG(one, other) PLOT(overlay.nodes, hops_max) AT(a, 4) one HOPS(1) AT(a, 5) other HOPS(2)
     static const Described rows[] = {
-        { BESIDE(hops_max, ALL HOPS(1) COST(3), ALL HOPS(1) COST(4)), "" },
-        { BESIDE(hops_max, ALL HOPS(1) COST(3), ALL HOPS(1) COST(4.1)), "Other results, the best first: Cheapest a *" },
+        { BESIDE(hops_max, ALL HOPS(100) COST(3), ALL HOPS(100) COST(4)), "" },
+        { BESIDE(hops_max, ALL HOPS(100) COST(3), ALL HOPS(100) COST(4.1)), "Other results, the best first: Cost a *" },
         { BESIDE(hops_max, ALL HOPS(1), STOPS_AT(99, 10) HOPS(1)), "!*Delivery*" },
         { BESIDE(hops_max, ALL HOPS(1), STOPS_AT(98, 10) HOPS(1)), "* Delivery a * Tail a *" },
         { BESIDE(hops_max, ALL HOPS(1), REACHES(10, 40) HOPS(1)), "Other results, the best first: Tail a *" },

@@ -94,7 +94,7 @@ def sweeps():
     has(block.lines["flood"], "overloaded (at 2.3|up to 3.5) Mbit/s$", "three copies of 1 Mbit/s fit into 5 Mbit/s")
 
     answer = by_hand("[failure f] kind = crash; at = 4.5 s; [variant a] [variant b] [sweep] failure.f.count = 0, 1")
-    has(answer.conditions["Period"], "^for the rows at .*0, all publications count", "only a failure has a period")
+    has(answer.text, r"cover the publications sent from 4.5\ss on", "a point without a failure has the same period")
 
 
 def swept_values():
@@ -182,11 +182,20 @@ def subjects():
 
     answer = by_hand("[protocol] kind = gossip; [overlay] kind = complete; nodes = 4; [workload w] publications = 100; "
                      "[expect e] metric = delivery_ratio; op = ge; value = 99 %; [sweep] protocol.fanout = 1, 3")
-    has(answer.text, "With fanout = 3, .*bytes per byte is", "the other columns stand at the border of a goal")
+    has(answer.text, r"Bytes per byte: (rises|goes) from 1\.\d\d to 4\.00",
+        "beside a goal, the other columns get their course")
 
     answer = by_hand("[overlay] nodes = 11; [failure f] kind = crash; at = 0 s; [variant chain] [variant star] "
                      "overlay.kind = star; [sweep] network.loss = 0 %, 3 %, 60 %; [failure f] nodes = 10")
     has(answer.points[0].title, "^With 3 %", "or at the lowest delivery at which all reach half")
+
+
+def cheapest():
+    goal = ("[scenario] replications = 3; [workload w] publications = 40; [expect e] metric = latency_mean_ms; op = le; "
+            "value = 1 s; [variant a] [variant b] overlay.kind = ring; ")
+    check("Cheapest" in lines_of(by_hand(goal)), "of two designs that meet the goal, the cheapest is named")
+    check("Cheapest" not in lines_of(by_hand(goal + "[variant c] network.loss = 50 %")),
+          "but none, if one meets it only for the deliveries that arrive")
 
 
 def plotted_delivery():
@@ -234,7 +243,7 @@ def costs():
     equal(markdown_tables(text("compare", "out", "--format", "md", "--metric", "bytes_per_byte"))[0].rows[0][-1],
           "not comparable", "wins in no table")
 
-    write("links.csv", "source,target,delay\n0,1,1\n1,2,1\n")
+    write("links.csv", "source,target,delay\n0,1,1\n1,2,1\n0,2,5\n")
     links = "[overlay] kind = file; path = links.csv; [variant flood] [variant unicast] protocol.kind = unicast; "
     has(lines_of(by_hand(links + "[network] latency = link(delay, ms)"))["Cost"], "however many links",
         "a unicast over several links counts once")
@@ -258,6 +267,7 @@ def work():
     check("in progress" not in study("payments")["Completed"], "a lost call is not in progress")
 
     workers = Path(HERE, "studies/idle-workers.ini").read_text(encoding="utf-8").partition("[sweep]")[0]
+    workers = workers.replace("[scenario]\n", "[scenario]\ndrain = 0 s\n")
     for key, pattern, what in (
             ("process.clerk.count", r"%\. The rest .* in progress", "jobs in service are no loss"),
             ("queue.jobs.maxdepth", r"^large completes [^;]*\(.* in progress\); small [\d.]+ %\.",
@@ -269,7 +279,7 @@ def work():
 
 
 def conditions():
-    has(study("partition")["Delivery"], "publications sent during the failure", "the period is that of the sending")
+    has(study("partition")["Delivery"], r"publications sent from [\d.]+ s on", "the period is that of the sending")
     has(study("deadline-tight")["Deadline"], "120 ms", "the deadline is named")
     has(study("groups")["Unequal"], "in the number of receivers and the group .members..$", "so are unequal groups")
     has(study("sizes")["Unequal"], "in the workload .size..$", "and unequal sizes")
@@ -287,12 +297,13 @@ def conditions():
         "but with the variant, if only one is overloaded")
 
     lines = study("nofail")
-    check("healthy" in lines["Period"] and min(numbers(lines["Speed"])) > 10, "a variant without a failure", lines)
+    has(lines["Delivery"], "^healthy reaches 100.0 % .* sent from 8 s on",
+        "a variant without a failure shares the period")
+    check(min(numbers(lines["Speed"])) > 10, "and has times in it", lines)
 
     lines = lines_of(by_hand("[variant a] failure.f.kind = crash; failure.f.nodes = 1; failure.f.at = 4.5 s; "
                              "[variant b] failure.g.kind = churn; failure.g.session = 3 s; failure.g.downtime = 1 s"))
-    has(lines["Period"], "^for b, all publications count; .* from 5 s on.$", "churn has no period, though nodes fail")
-    check("5 s" not in lines["Delivery"], "so its share is not that of the other's period", lines)
+    has(lines["Delivery"], r"^b reaches .* sent from 4.5 s on; a 0.0 %", "so does one with churn")
 
     answer = by_hand(RING + "network.loss = 0 %; network.latency = 0.01 s")
     equal(answer.conditions, {}, "a default or another spelling is no inequality")
@@ -375,14 +386,14 @@ def pending():
 
     longer = lines_of(by_hand(lines + "30 s"))
     has(longer["Speed"], r"^chain .* 5\.00 s; star", "a longer run shows the order")
-    has(longer["Cost"], r"^both .* 1\.00 ", "and that each receiver gets one copy in both")
+    check("Cost" not in longer, "and equal costs, which need no line", longer)
     has(lines_of(by_hand(lines + "16 s"))["Tail"], r"^star .*\. Not ranked .*chain does not by the end",
         "a share that is still rising is not placed behind another")
 
-    answer = by_hand("[scenario] duration = 10 s; [variant ring] overlay.kind = ring; "
+    answer = by_hand("[scenario] duration = 10 s; [overlay] nodes = 4; [variant ring] overlay.kind = ring; "
                      "[variant star] overlay.kind = star; network.latency = 5.5 s")
-    has(lines_of(answer)["Cost"], r"^ring \D*2\.00 .*Not ranked .*star 2\.00",
-        "a ring of three sends two copies to each receiver, but shares no rank with such a star")
+    has(lines_of(answer)["Cost"], r"^ring \D*1\.67 .*Not ranked .*star 2\.00",
+        "a ring of four sends five copies to three receivers, and shares no rank with such a star")
 
 
 def columns():
@@ -392,7 +403,7 @@ def columns():
           "`answer` adds the whole stream, with 10 of 15 deliveries, to the share of the failure")
 
     answer = by_hand(crash + "[scenario] answer = delivery_ratio_failure")
-    has(answer.text, '"Delivered" covers only', "a single column has no times")
+    has(answer.text, '"Delivered" covers the publications', "a single column has no times")
 
     table = by_hand("[scenario] answer = latency_max_ms, hops_max; [sweep] overlay.nodes = 3, 6").table
     equal([list(map(numbers, table.rows[1])), len(table.rows[0])], [[[6], [100], [50], [30], [5]], 5],
@@ -458,6 +469,7 @@ sweeps()
 swept_values()
 cases()
 subjects()
+cheapest()
 plotted_delivery()
 plot_over_time()
 bound_beside_goal()

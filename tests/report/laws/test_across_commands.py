@@ -221,7 +221,7 @@ def same_verdicts(results, screen, twin):
 
 def dead_source_helps_nobody(text):
     results = Results(text, "source")
-    spared, hit = (row["metrics"]["delivery_ratio"]["mean"] for row in results.rows)
+    spared, hit = (row["metrics"].get("delivery_ratio", {}).get("mean") for row in results.rows)
     if hit is None or hit > spared:
         yield f"the delivery ratio goes from {spared} to {hit}\n{text}"
 
