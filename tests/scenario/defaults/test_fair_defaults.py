@@ -20,6 +20,7 @@ MAX_LOAD = 0.7
 
 # Each protocol with its usual overlay.  Keys only select a mechanism that has timers.
 DESIGNS = {
+    "broker": ("complete", "protocol.brokers = 3\n"),
     "bucket-broadcast": ("kademlia", ""),
     "flood": ("hyparview", ""),
     "gossip": ("cyclon", ""),
