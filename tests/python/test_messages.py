@@ -60,15 +60,17 @@ equal(sorted(rows("SELECT kind, messages FROM traffic")), sorted({(kind, WANTED.
 equal(rows(METRICS), plain, "recording changes no metric")
 
 counting = protocol('''
-    counters = ["starts"]
+    counters = ["starts", "timers"]
     def start(self):
         self.count("starts")
+        self.after(0.01, self.count, "timers")
     def publish(self, p):
         pass
     def receive(self, sender, message):
         pass''')
-check("counter starts is 0" in banyan("run", *counting, "-o", "early").stderr, "counts before time 0 get a note")
-equal(run(*counting, "--set=scenario.settle=0s")("SELECT value FROM metric WHERE name = 'starts'"), [(2,)],
+equal(run(*counting)("SELECT value FROM metric WHERE name = 'starts'"), [(2,)], "the counts of start() are kept")
+check("counter timers is 0" in banyan("run", *counting, "-o", "early").stderr, "other counts before time 0 get a note")
+equal(run(*counting, "--set=scenario.settle=0s")("SELECT value FROM metric WHERE name = 'timers'"), [(2,)],
       "whose remedy counts both nodes")
 
 output = text("run", *sending("[f'm{i}' for i in range(300)]"), *RECORD, "-o", "many")
