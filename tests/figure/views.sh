@@ -55,7 +55,8 @@ equals "$(cells front '$1 != "-"' '$9')" "1 1" "their latency is partial even if
 equals "$(label limit ymin)" 0 "a low line does not make the axis logarithmic"
 
 # From 4.5 s to 7.5 s, each link of a chain of three takes 30 ms longer.
-draw slow "${base[@]}" "${news[@]}" '[overlay]' 'kind = chain' 'nodes = 3' '[protocol]' 'kind = flood' \
+draw slow "${base[@]}" "${news[@]}" 'publications = 10' '[overlay]' 'kind = chain' 'nodes = 3' \
+    '[protocol]' 'kind = flood' \
     '[nodes far]' 'members = 2..2' '[record]' 'nodes = yes' '[failure f]' 'kind = spike' 'extra = 30 ms' 'at = 4.5 s' \
     'until = 7.5 s' '[plot both]' 'x = time' 'y = latency_p50_ms, latency_p99_ms' 'marks = auto, restart at 8 s' \
     '[plot hops]' 'x = time' 'y = hops_mean' 'curves = sets' '[plot rate]' 'x = time' 'y = messages' \
