@@ -184,7 +184,7 @@ def another_version():
     alter("UPDATE meta SET value = '2.9.0' WHERE key = 'version'")
     equal(ask("why", "out", "-j", 1), wanted, "results of another version get the same answer if they can be repeated")
 
-    alter("UPDATE metric SET value = value + 1 WHERE name = 'rpc_deadline_exceeded'")
+    alter("UPDATE metric SET value = value + 1 WHERE name = 'work_completed'")
     says(2, "differs from the stored run", "and none otherwise", "why", "out", "-j", 1)
 
 
