@@ -69,8 +69,9 @@ static void check_remarks(const RemarkCase *row)
 static void a_failure_does_less_than_asked(void)
 {
     static const RemarkCase rows[] = {
-        { CRASH "nodes = 3; recover-after = 19 s", "!heals later" },
-        { CRASH "nodes = 3; recover-after = 20 s", "heals later* 20 s*(19 s)* drain." },
+        { CRASH "nodes = 3; recover-after = 20 s", "!heals later" }, /* an unwritten drain awaits the restart */
+        { CRASH "nodes = 3; recover-after = 19 s" SCENARIO "drain = 10 s", "!heals later" },
+        { CRASH "nodes = 3; recover-after = 20 s" SCENARIO "drain = 10 s", "heals later* 20 s*(19 s)* drain." },
         { CRASH "nodes = 3; recover-after = 20 s" SCENARIO "duration = 12 s", "heals later*(12 s)* duration." },
         { FAILURE("partition") "fraction = 1 %; until = 20 s", "!heals later" },
         { FAILURE("churn") "session = 1 s; downtime = 30 s", "!heals later" },
@@ -181,11 +182,10 @@ static void publications_are_not_typical(void)
         { OVERLAY("complete", 4) WORK "publications = 1", "!first floods" },
 
         { CRASH "nodes = 0", "!sources: " },
-        { CRASH "nodes = 0" WORK "source = 0..1" OVERLAY("chain", 19), "sources: 5 * down" },
-        { CRASH "nodes = 0" WORK "source = 0..1" OVERLAY("chain", 20), "!sources: " },
-        { CRASH "nodes = 0" WORK "source = 0..1" SCENARIO "warmup = 7 s", "sources: 1 " },
+        { CRASH "nodes = 0" WORK "source = 0..1", "!sources: " },
         { CRASH "nodes = 0; [overlay]; join = 0 s", "!joined" },
         { "[overlay]; join = 2.5 s" WORK "source = 1", "sources: 3 * joined" },
+        { "[overlay]; join = 2.5 s" WORK "source = 1" SCENARIO "warmup = 1.5 s", "sources: 1 * joined" },
 
         { "[network]; loss = 1 %; [protocol]; over = stream; over-congestion = none", "note: over-congestion" },
         { "[network]; loss = 1 %; [protocol]; over = stream", "!note: over-congestion" },
