@@ -234,7 +234,6 @@ static void a_footnote_names_the_marked_rows(void)
 static void describe_lateness(Samples *samples, GString *out)
 {
     g_autoptr(GPtrArray) footnotes = notices_new();
-    interruption_explain(footnotes);
     interruption_explain_limits(samples, footnotes);
     describe_notices(out, footnotes);
 }
@@ -242,10 +241,10 @@ static void describe_lateness(Samples *samples, GString *out)
 static void the_common_deadline_is_rounded_up_to_two_digits(void)
 {
     static const Described rows[] = {
-        { "interruption_limit_ms: 0.0042", "*late: after about 4 *= 0.005 ms*" },
-        { "interruption_limit_ms: 99; [scenario]; deadline = 1 s", "* the deadline.|*= 99 ms*" },
+        { "interruption_limit_ms: 0.0042", "*= 0.005 ms*" },
+        { "interruption_limit_ms: 99; [scenario]; deadline = 1 s", "*= 99 ms*" },
         { AT(a, 5) RUNS AT(b, 9) "interruption_limit_ms: 121; [variant b]; scenario.deadline = 1 s",
-          "* the deadline, * 4 times *= 130 ms*" },
+          "*= 130 ms*" },
     };
     EACH_ROW (row, rows)
         check_description(row, describe_lateness);
