@@ -67,14 +67,15 @@ def runs_without_a_value():
 
 
 def results_without_phases():
-    """As releases before 0.7.0 stored them.  Their only table has all 72 of 96 deliveries."""
+    """As releases before 0.7.0 stored them.  Their only table has all deliveries: the 6 publications before the crash
+    reach 10 of 10 receivers, and the 10 after it 3 of 9."""
     run(write("s.ini", CHAIN + "[failure f]\nkind = crash\nnodes = 4\nat = 6 s\n"))
     for metric in ("delivery_ratio_before", "delivery_ratio_during", "delivery_gap_open", "publication_interval_max_ms",
                    "delivery_ratio_failure", "delivery_ratio_end", "delivery_ratio_since", "window_start_s"):
         store(metric, default=[None] * 3)
 
     shown = summary()
-    check(shown.startswith("75.0 ") and "|" not in shown, "earlier results lead with the whole stream", shown)
+    check(shown.startswith("60.0 ") and "|" not in shown, "earlier results lead with the whole stream", shown)
 
 
 correction_for_all_comparisons()
