@@ -49,10 +49,11 @@ case("words/key-of-variant", blames_variant)
 # Only the interruption is a lower bound: the paused node misses the rest of the stream.
 case("words/endless-pause", says, scenario(fail="pause; nodes = 7; at = 4.5 s"), never=r"drain|lower bound")
 
-# Node 1 is down for 6 of 20 publications: (6 * 7 + 14 * 14) / (6 * 13 + 14 * 14) = 86.9 %.
+# Both rows cover the 19 publications from 0.5 s on.
+# Node 1 is down for 5: (5 * 7 + 14 * 14) / (5 * 13 + 14 * 14) = 88.5 %.
 case("words/failure-at-0", says, scenario(fail="crash; nodes = 1; recover-after = 5.5 s",
                                           more="[sweep]; failure.f0.at = 0 s, 0.5 s"),
-     must=r" 0 s 86\.9 exact .* 53\.8 ")
+     must=r" 0 s 88\.5 .* 88\.5 .*53\.8 ")
 case("words/earlier-root", earlier_release, ROOT, must="0.9.0.*--update", never="to 9 s")
 case("words/earlier-inner", earlier_release, INNER, must=r"53\.8 [a-z]", never="exact|source was down")
 case("words/nothing-fails", says, scenario(fail="crash; at = 9.5 s", more="[sweep]; failure.f0.count = 0, 1"),
