@@ -58,7 +58,7 @@ def new_scenario_gets_a_hint():
               f"{name} is unknown, and the hint is {successor}", done.stderr)
 
 
-for directory in sorted(Path(HERE).glob("[0-9]*/sweep")):
+for directory in sorted(Path(HERE).glob("[01].*/sweep")):  # the runs of 2.0.0 no longer report them
     shows_stored_means(directory)
 stored_scenario_may_name_them()
 new_scenario_gets_a_hint()
