@@ -83,6 +83,7 @@ kind = crash
 nodes = 7..11
 """)
 stories = "".join(text("why", "cut.ini", f"--node={node}", "--publication=0") for node in range(1, 7))
-check("overlay.resend" in stories and "for the protocol" not in stories, "a wait for a new neighbor names its key", stories)
+check("overlay.resend" in stories and "for the protocol" not in stories,
+      "a wait for a new neighbor names its key", stories)
 check("resend = yes" in " ".join(text("run", "cut.ini", "-o", "cut").split()), "and so does the set-up")
 end()

@@ -161,7 +161,8 @@ def test_source_that_was_down_without_other_misses():
         db.execute("DELETE FROM metric WHERE name = 'window_start_s'")
 
     done = banyan("why", "out", "-j1")
-    check(re.search(r"the source was down +100\.0", done.stdout), "why counts the unsent publications of all runs", done)
+    check(re.search(r"the source was down +100\.0", done.stdout),
+          "why counts the unsent publications of all runs", done)
     check("ratio leaves them out" in " ".join(done.stdout.split()), "and says that the stored ratio does not", done)
 
 

@@ -39,8 +39,8 @@ class Neighbors(banyan.Protocol):
 
 def study(overlay, protocol, failure, runs):
     return (f"[scenario]\nreplications = {runs}\nsettle = 40 s\nduration = 30 s\n[network]\n"
-            f"latency = uniform(10 ms, 100 ms)\n[overlay]\nkind = {overlay}\nnodes = 30\n[protocol]\nkind = {protocol}\n"
-            f"[failure f]\n{failure}\n")
+            f"latency = uniform(10 ms, 100 ms)\n[overlay]\nkind = {overlay}\nnodes = 30\n"
+            f"[protocol]\nkind = {protocol}\n[failure f]\n{failure}\n")
 
 
 def gains(overlay, failure, runs=RUNS):
@@ -65,13 +65,15 @@ def delivery():
 def blackout():
     """The nodes' first heartbeats are spread over a period, so they rebuild the hierarchy as fast as empty ones."""
     found = gains("nice", "kind = crash\nfraction = 100 %\nspare = none\nat = 2.5 s\nrecover-after = 6 s", 40)
-    check(statistics.mean(found) > -0.002, "nice: a restart of all nodes loses far less than half a heartbeat (2 %)", found)
+    check(statistics.mean(found) > -0.002,
+          "nice: a restart of all nodes loses far less than half a heartbeat (2 %)", found)
 
 
 def neighbors():
     plugin = write("neighbors.py", NEIGHBORS)
     for overlay in *PROTOCOLS, "scamp", "chord", "pastry", "kademlia":
-        scenario = study(overlay, "neighbors", "kind = crash\nnodes = 5\nat = 3 s\nrecover-after = 1 s\nkeep-state = yes", 1)
+        scenario = study(overlay, "neighbors",
+                         "kind = crash\nnodes = 5\nat = 3 s\nrecover-after = 1 s\nkeep-state = yes", 1)
         rows = run(write("s.ini", scenario), "-j", 1, "--plugin", plugin)
         equal(rows("SELECT value FROM metric WHERE name = 'same'"), [(1,)], f"{overlay}: the node knows its neighbors")
 

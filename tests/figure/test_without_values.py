@@ -2,7 +2,7 @@
 """`plot` succeeds whenever `run` does, unless a written [plot] cannot be drawn."""
 from pathlib import Path
 
-from drawn import data, texts
+from drawn import texts
 from lab import banyan, check, end, text, write
 
 HEAD = "[scenario]\nreplications = 2\nduration = 15 s\n[network]\nlatency = uniform(10 ms, 50 ms)\n"

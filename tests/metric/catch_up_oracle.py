@@ -4,9 +4,9 @@
 The study needs `deliveries = yes` in [record].  Groups with topics are not supported.
 
 A gap is a pair of a publication that was sent and a member that was down but subscribed then, if the member restarts
-within the run.  A first start and the failure `arrivals` are no restarts.  Under churn or `correlated`, the restart must
-come by the last publication.  The time of a gap runs from the restart to the arrival, even after the deadline or another
-crash.  It is infinite if the publication never arrives.
+within the run.  A first start and the failure `arrivals` are no restarts.  Under churn or `correlated`, the restart
+must come by the last publication.  The time of a gap runs from the restart to the arrival, even after the deadline
+or another crash.  It is infinite if the publication never arrives.
 """
 import bisect
 import collections
@@ -66,11 +66,13 @@ def run_add(db, sections, run, variant, point, row):
     members, sessions = collections.defaultdict(set), collections.defaultdict(list)
     for name, node in db.execute("SELECT name, node FROM member WHERE run = ?", (run,)):
         members[name].add(node)
-    for name, node, begin, end in db.execute("SELECT name, node, begin_s, end_s FROM subscription WHERE run = ?", (run,)):
+    for name, node, begin, end in db.execute(
+            "SELECT name, node, begin_s, end_s FROM subscription WHERE run = ?", (run,)):
         sessions[name, node].append((begin, INF if end is None else end))
     changing = {name for name, _ in sessions}
 
-    due = db.execute("SELECT published_s, workload, publication, source FROM publication WHERE run = ? ORDER BY 1", (run,))
+    due = db.execute("SELECT published_s, workload, publication, source FROM publication WHERE run = ? ORDER BY 1",
+                     (run,))
     sent = [one for one in due if not any(down <= one[0] < up for down, up, _ in outages.get(one[3], ()))]
     times = [publication[0] for publication in sent]
     groups = {w: key_of(sections, variant, point, "workload", w, "group") for w in {p[1] for p in sent}}
@@ -85,7 +87,8 @@ def run_add(db, sections, run, variant, point, row):
 
     columns = "workload, publication, node, published_s, delivered_s"
     in_time = {r[:3]: r[3:] for r in db.execute(f"SELECT {columns} FROM delivery WHERE run = ?", (run,))}
-    late = {r[:3]: r[3:] for r in db.execute(f"SELECT {columns} FROM arrival WHERE run = ? AND reason = 'late'", (run,))}
+    late = {r[:3]: r[3:]
+            for r in db.execute(f"SELECT {columns} FROM arrival WHERE run = ? AND reason = 'late'", (run,))}
     last_due = db.execute("SELECT last_due_s FROM run_facts WHERE run = ?", (run,)).fetchone()[0]
 
     absent = set()
@@ -111,8 +114,8 @@ def run_add(db, sections, run, variant, point, row):
 
 
 def rows_of(directory):
-    """Returns {(variant, case): {subject: times in s}}, for all runs together.  The subjects are "gaps", "gaps of NODE",
-    and "latency" for the deliveries that follow no downtime of their receiver."""
+    """Returns {(variant, case): {subject: times in s}}, for all runs together.  The subjects are "gaps",
+    "gaps of NODE", and "latency" for the deliveries that follow no downtime of their receiver."""
     db = sqlite3.connect(f"{directory}/results.db")
     sections = keys_read(db.execute("SELECT value FROM meta WHERE key = 'scenario'").fetchone()[0])
 

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What restarted members receive of the publications that they missed while down, and what the commands say about it."""
+"""What restarted members receive of the publications that they missed while down, and what commands say about it."""
 import re
 
 from by_hand import expect, metrics, scenario
@@ -65,7 +65,8 @@ def commands():
     check(re.search(r"short 16\.7 .*never long 100\.0 .*10\.0", screen), "`run` has the share and the time", screen)
 
     answer = words("compare", "out")
-    check(re.search(r"Catch-up long [^;]*100\.0 %[^;]*10\.0 ms\); short 16\.7 %", answer), "`compare` ranks them", answer)
+    check(re.search(r"Catch-up long [^;]*100\.0 %[^;]*10\.0 ms\); short 16\.7 %", answer),
+          "`compare` ranks them", answer)
     table = words("compare", "out", "--metric", "catch_up_mean_ms")
     check("10.0*" in table and "not comparable" in table, "a mean that leaves out most cannot win", table)
 

@@ -53,14 +53,16 @@ GROUPS = AWAY.replace("40 s\n", "40 s\ngroup = readers\n") + (
 # Each study with the gaps of one run, where these follow from its keys.
 STUDIES = {
     "one restart": (AWAY + "keep-state = yes\n", 400),
-    "churn": (BASE + "[failure churn]\nkind = churn\nsession = exponential(60 s)\ndowntime = exponential(10 s)\n", None),
+    "churn": (BASE + "[failure churn]\nkind = churn\nsession = exponential(60 s)\ndowntime = exponential(10 s)\n",
+              None),
     "a second crash": (AGAIN + "recover-after = 5 s\n", 420),
     "a second crash for good": (AGAIN, 400),
     "restarts after the stream": (AWAY.replace("40 s", "15 s").replace("20 s", "uniform(20 s, 200 s)"), 90),
     "groups": (GROUPS, 400),
     "subscriptions": (GROUPS.replace("20..34\n", "20..34\nsession = exponential(30 s)\ndowntime = 5 s\n"), None),
     "a deadline": (AWAY.replace("[scenario]\n", "[scenario]\ndeadline = 2 s\n"), 400),
-    "the source restarts too": (AWAY + "[failure origin]\nkind = crash\nnodes = 0\nat = 15.25 s\nrecover-after = 5 s\n", 300),
+    "the source restarts too": (AWAY + "[failure origin]\nkind = crash\nnodes = 0\nat = 15.25 s\nrecover-after = 5 s\n",
+                                300),
     "loss": (AWAY.replace("80 ms)\n", "80 ms)\nloss = 2 %\n") + "[protocol]\nover = datagram\n", 400),
 }
 
@@ -105,8 +107,8 @@ for study, (scenario, gaps) in STUDIES.items():
     text("run", write("s.ini", scenario), "-o", "out", "--fresh", "--format", "none")
     rows = oracle.rows_of("out")
     counts = {len(times["gaps"]) for times in rows.values()}
-    check(len(counts) == 1 and (not gaps or counts == {gaps * (10 if SLOW else 3)}), f"{study}: all rows have the same gaps",
-          counts)
+    check(len(counts) == 1 and (not gaps or counts == {gaps * (10 if SLOW else 3)}),
+          f"{study}: all rows have the same gaps", counts)
     check_metrics(study, rows)
     check_answer(study, rows)
 end()

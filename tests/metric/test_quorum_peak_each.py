@@ -127,7 +127,8 @@ rows = run("study.ini", "-j", 1, "--set", "overlay.weights=column(stake)")
 check_quorums(rows, weight, "by weight")
 weighted = metrics(rows)
 equal((weighted["quorum(2/3)"], weighted["quorum_time(2/3)"]),
-      (weighted["weight_two_thirds_share"], weighted["weight_two_thirds_ms"]), "quorum(2/3) is the two thirds of the weight")
+      (weighted["weight_two_thirds_share"], weighted["weight_two_thirds_ms"]),
+      "quorum(2/3) is the two thirds of the weight")
 
 write("unrecorded.ini", STUDY[:STUDY.index("[record]")].replace("[overlay]", "access = 5 ms\n[overlay]"))
 one = metrics(run("unrecorded.ini", "-j", 1, "--threads", 1))
@@ -139,14 +140,16 @@ write("figure.ini", STUDY[:STUDY.index("[record]")] + "[variant a]\n[variant b]\
       "[plot zones]\nx = variant\ny = latency_mean_ms\ncurves = sets\n")
 rows = run("figure.ini", "-j", 1)
 text("plot", "out")
-slowest = rows("SELECT name FROM metric WHERE name LIKE 'latency_mean_ms[nodes.%' GROUP BY name ORDER BY max(value) DESC")
+slowest = rows("SELECT name FROM metric WHERE name LIKE 'latency_mean_ms[nodes.%' "
+               "GROUP BY name ORDER BY max(value) DESC")
 picture = Path("out/plots/zones.svg").read_text(encoding="utf-8")
 equal([picture.count(f">{name[len('latency_mean_ms[nodes.'):-1]}<") for name, in slowest], [2] * 23 + [0] * 50,
       "a figure of many sets shows the worst ones, for all variants")
 
 # ---- other kinds of sites, and requests
 SMALL = ("[scenario]\nreplications = 2\n[network]\nlatency = 10 ms\nsites = 3\n[overlay]\nkind = chain\nnodes = 10\n"
-         "[protocol]\nkind = flood\n[workload news]\nkind = publish\n[record]\nnodes = yes\n[nodes at]\nmembers = each(sites)\n")
+         "[protocol]\nkind = flood\n[workload news]\nkind = publish\n[record]\nnodes = yes\n"
+         "[nodes at]\nmembers = each(sites)\n")
 rows = run(write("small.ini", SMALL), "-j", 1)
 equal(rows("SELECT nodes, min(node), max(node) FROM membership GROUP BY 1"),
       [("at-0", 0, 2), ("at-1", 3, 5), ("at-2", 6, 9)], "numbered sites")
@@ -156,17 +159,19 @@ equal(metrics(rows)["quorum_time(70 %)"], 20, "the seventh node of the chain is 
 check("reused" not in banyan("run", "small.ini", "-o", "out", "-j", 1).stderr, "runs that have measured more are kept")
 
 # The last site is down for two publications, and a flood sends none of them again.
-found = metrics(run(write("back.ini", SMALL + "[failure f]\nkind = crash\nnodes = nodes(at-2)\nat = 2500 ms\nrecover-after = 2 s\n"),
-                    "-j", 1))
-equal([found.get(f"caught_up_ratio[nodes.at-{site}]") for site in range(3)], [None, None, 0], "the catch-up of each set")
+found = metrics(run(write("back.ini", SMALL + "[failure f]\nkind = crash\nnodes = nodes(at-2)\n"
+                          "at = 2500 ms\nrecover-after = 2 s\n"), "-j", 1))
+equal([found.get(f"caught_up_ratio[nodes.at-{site}]") for site in range(3)], [None, None, 0],
+      "the catch-up of each set")
 
 write("rtt.csv", "from,eu,us\neu,1,80\nus,80,1\n")
-rows = run("small.ini", "-j", 1, "--set", "network.latency=matrix(rtt.csv, unit = ms, direction = rtt)", "--set", "network.sites=places",
-           "--set", "record.deliveries=first")
+rows = run("small.ini", "-j", 1, "--set", "network.latency=matrix(rtt.csv, unit = ms, direction = rtt)",
+           "--set", "network.sites=places", "--set", "record.deliveries=first")
 equal(rows("SELECT nodes, node FROM membership WHERE run = 1 ORDER BY 2"),
       rows("SELECT 'at-' || site, node FROM site WHERE run = 1 ORDER BY 2"), "sites that are places")
 
-said = " ".join(text("run", "small.ini", "-o", "long", "-j", 1, "--set", "overlay.nodes=30", "--set", "network.sites=30").split())
+said = " ".join(text("run", "small.ini", "-o", "long", "-j", 1, "--set", "overlay.nodes=30",
+                     "--set", "network.sites=30").split())
 check("worst 12 of 29" in said and said.count("at-29") == 1 and said.count("at-12 ") == 1 and "at-17" not in said,
       "the table of many sets shows the slowest, at the end of the chain", said)
 says(0, "measure neither quorums", "sockets say what they leave out", "check",
@@ -175,14 +180,18 @@ says(0, "measure neither quorums", "sockets say what they leave out", "check",
 
 # ---- errors
 for what, added, part in (
-    ("a quorum above 100 %", "[expect q]\nmetric = quorum(101 %)\nop = ge\nvalue = 1\n", ":18: [expect q] metric: unknown metric 'quorum(101 %)'; write a share above 0 and up to 100 %"),
+    ("a quorum above 100 %", "[expect q]\nmetric = quorum(101 %)\nop = ge\nvalue = 1\n",
+     ":18: [expect q] metric: unknown metric 'quorum(101 %)'; write a share above 0 and up to 100 %"),
     ("a fraction above 1", "[plot q]\nx = variant\ny = quorum_time(4/3)\n", "up to 100 %"),
-    ("a set that each() has too", "[nodes at-1]\nmembers = 2\n", ":16: [nodes at] members: '1' would give a second set 'at-1'"),
+    ("a set that each() has too", "[nodes at-1]\nmembers = 2\n",
+     ":16: [nodes at] members: '1' would give a second set 'at-1'"),
     ("the section in place of its sets", "[failure f]\nkind = crash\nnodes = nodes(at)\n", "such as 'at-0'"),
     ("another argument", "[nodes b]\nmembers = each(racks)\n", "write each(sites) or each(column(NAME))"),
     ("a column without a table", "[nodes b]\nmembers = each(column(rack))\n", "add 'node-table"),
 ):
     says(2, part, f"{what} is an error", "check", write("wrong.ini", SMALL + added))
-says(2, "add 'sites' to [network]", "so is each(sites) without sites", "check", write("wrong.ini", SMALL.replace("sites = 3\n", "")))
-says(2, "at most 1000", "and with too many", "check", "small.ini", "--set", "network.sites=1001", "--set", "overlay.nodes=2000")
+says(2, "add 'sites' to [network]", "so is each(sites) without sites",
+     "check", write("wrong.ini", SMALL.replace("sites = 3\n", "")))
+says(2, "at most 1000", "and with too many",
+     "check", "small.ini", "--set", "network.sites=1001", "--set", "overlay.nodes=2000")
 end()

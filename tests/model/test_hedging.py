@@ -84,10 +84,12 @@ def rules():
                       f"with {spread} and {transport}s, a hedge avoids a server that it has tried, after a {kind}")
 
     # The first server refuses after 300 ms.  The hedge is at the silent second one by then.
-    equal(measure(RESULT, HEDGE, refuses, down("host-crash", 1), "link 0-1: latency = 150 ms", "rpc r: transport = stream"),
+    equal(measure(RESULT, HEDGE, refuses, down("host-crash", 1), "link 0-1: latency = 150 ms",
+                  "rpc r: transport = stream"),
           (1, 1, 300 + 2 * 80), "an attempt that skips a server also skips that of the hedge")
     for failover in "no", "yes":
-        single = refuses, "rpc r: transport = stream", f"rpc-client c: calls = 9; max-attempts = 1; failover = {failover}"
+        single = (refuses, "rpc r: transport = stream",
+                  f"rpc-client c: calls = 9; max-attempts = 1; failover = {failover}")
         equal(measure(RESULT, HEDGE, *single), measure(RESULT, *single),
               f"with one attempt, hedge-after changes nothing; failover = {failover}")
 

@@ -64,7 +64,8 @@ def draw_keys(draw: random.Random, model: str) -> dict[str, object]:
 
 def scenario(model: str, keys: dict[str, object], nodes: list[int]) -> str:
     places = dict(zip("abm", nodes))
-    sections = f"[scenario]\nreplications = 10\nduration = {DURATION_MS} ms\ndrain = 0 s\n[network]\nlatency = 13 ms\n" \
+    sections = f"[scenario]\nreplications = 10\nduration = {DURATION_MS} ms\ndrain = 0 s\n" \
+               "[network]\nlatency = 13 ms\n" \
                f"[overlay]\nnodes = {NODES}\n[failure x]\nat = {keys['at']} ms\n"
     sections += "".join(f"[process {name}]\nnode = {node}\n" for name, node in places.items())
     return sections + (model + OUTAGES).format(**keys, **places, node=places[str(keys["victim"])])

@@ -241,7 +241,8 @@ def calls() -> None:
     expect("ten started calls wait 0, 0.9, … 8.1 s", RPC, "scenario: duration = 10 s; drain = 0 s",
            "rpc s: service-time = 1 s",
            "rpc-client k: calls = 100; loop = open; arrivals = 100 ms", rpc_wait_mean_ms=4050)
-    expect("an unfinished call blocks from 1 s to the end of duration", RPC, "rpc s: service-time = 100 s", rpc_blocked_s=59)
+    expect("an unfinished call blocks from 1 s to the end of duration", RPC, "rpc s: service-time = 100 s",
+           rpc_blocked_s=59)
     expect("a client that never reissues does not pause", *twenty, "rpc s: transport = stream",
            "rpc-client k: deadline = 500 ms; reissue = never", failure("link-down", "0-1", 2, 2.6), rpc_ok=19)
     expect("work after the reply is no orphan", RPC, "rpc-client k: calls = 5; arrivals = 5 s",

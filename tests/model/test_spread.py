@@ -134,7 +134,8 @@ def pick_first_races():
           "or as soon as the second refuses")
     equal(mean_ms("link 0-1: latency = 140 ms"), (280 + 10 * 280) / 10, "the first can still win after 250 ms")
     equal(mean_ms("link 0-1: latency = 150 ms"), (250 + 40 + 10 * 40) / 10, "but not once the second has connected")
-    equal(mean_ms("link 0-1: latency = 100 ms", "rpc-client c: hedge-after = 50 ms"), (50 + 40 + 40 + 9 * (50 + 40)) / 10,
+    equal(mean_ms("link 0-1: latency = 100 ms", "rpc-client c: hedge-after = 50 ms"),
+          (50 + 40 + 40 + 9 * (50 + 40)) / 10,
           "a hedge that connects first does not change the server of the first attempts")
 
     breaks = down("process-crash", 1, "at = 5.5 s")
@@ -148,10 +149,12 @@ def pick_first_races():
 
     # The call at 1.5 s fails at 1.64 s.  The third server is connected at most 1.2 s and 80 ms later.
     refusing = [down("process-crash", i, "at = 0.5 s" + "; until = 1.8 s" * (i == 2)) for i in range(3)]
-    equal(measure("rpc_unavailable rpc_latency_mean_ms", STREAM, *refusing, "rpc-client c: calls = 3; arrivals = 1.5 s"),
+    equal(measure("rpc_unavailable rpc_latency_mean_ms", STREAM, *refusing,
+                  "rpc-client c: calls = 3; arrivals = 1.5 s"),
           (1, 80), "after all have refused, the client connects without a call")
     check(mean_ms(*refusing, "rpc-client c: wait-for-ready = yes") is not None, "and a call that may wait succeeds")
-    equal(measure("rpc_interrupted", STREAM, *silent, "failure c: kind = process-crash; target = client; at = 1.1 s"), 1,
+    equal(measure("rpc_interrupted", STREAM, *silent,
+                  "failure c: kind = process-crash; target = client; at = 1.1 s"), 1,
           "the crash of the client ends the race")
 
 

@@ -43,7 +43,8 @@ def shape():
               f"a core node has {degree} neighbors in the core, and a client its uplinks")
         equal(set(clients), core_of(rows), "no two clients are linked")
     check(len(set(clients.values())) > 1, "clients draw their core nodes")
-    equal(set(degrees(rows_of(MANY + "[overlay] attach = nearest"))[1].values()), {192 * 2 / 8}, "ties are spread evenly")
+    equal(set(degrees(rows_of(MANY + "[overlay] attach = nearest"))[1].values()), {192 * 2 / 8},
+          "ties are spread evenly")
 
     rows = rows_of(MANY + "[overlay] attach = nearest; [network] sites = 4")
     equal(rows("SELECT count(*) FROM link WHERE latency_ms > 0"), [(8 * 7 / 2 - 4,)],
@@ -83,7 +84,8 @@ def clients_never_relay():
                "publications = 20; [failure f] kind = crash; nodes = nodes(core); count = 2; at = 3 s; "
                "recover-after = 8 s; [failure c] kind = churn; session = exponential(15 s); downtime = 2 s; "
                "[protocol] over = datagram; ")
-    repairs = [f"kind = tree; repair = {way}; recover = yes" for way in ("none", "grandparent", "root", "backup", "neighbor")]
+    repairs = [f"kind = tree; repair = {way}; recover = yes"
+               for way in ("none", "grandparent", "root", "backup", "neighbor")]
     modes = [f"kind = gossip; mode = {mode}" for mode in ("push", "pull", "push-pull", "anti-entropy")]
     for protocol in ["kind = flood", "kind = flood; forget-after = 1 s", "kind = flood; forward-probability = 90 %",
                      *modes, "kind = gossip; infect = forever; round-bytes = 2 kB", "kind = tree", *repairs,

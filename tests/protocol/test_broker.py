@@ -10,7 +10,8 @@ from by_hand import expect, metrics, scenario
 from lab import check, end, equal, run, text
 
 THREE = ("[scenario] ties = by-number; settle = 0 s; [overlay] kind = complete; nodes = 10; [record] nodes = yes; "
-         "messages = yes; deliveries = yes; [protocol] kind = broker; brokers = 3; clock = synchronous; over = datagram; ")
+         "messages = yes; deliveries = yes; "
+         "[protocol] kind = broker; brokers = 3; clock = synchronous; over = datagram; ")
 RETAIN = THREE + "retain = 10 min; "
 SIMULATED = "SELECT name, value FROM metric WHERE name NOT IN ('wall_s', 'events_per_s') ORDER BY name"
 
@@ -98,8 +99,8 @@ def retention():
     rows = rows_of(RETAIN + "[nodes slow] members = 1..1; network.upload = 100 kbit/s" + crash("0, 1", "4.13 s"))
     equal([received(rows, node) for node in range(2, 10)], [[0, 1, 2, 3, 4]] * 8, "brokers fetch from each other")
 
-    expect("nothing is lost with 20 % loss", RETAIN + "[network] loss = 20 %; [scenario] replications = 5; drain = 200 s"
-           + crash(1), delivery_ratio_stayed=1)
+    expect("nothing is lost with 20 % loss", RETAIN + "[network] loss = 20 %; "
+           "[scenario] replications = 5; drain = 200 s" + crash(1), delivery_ratio_stayed=1)
 
     as_broker = RETAIN + "[protocol] brokers = 0..2"
     expect("a source that is a broker takes the rest of the stream with it", as_broker + crash(0), delivery_ratio=.5)
@@ -116,7 +117,8 @@ def returning_clients():
     for state in "yes", "no":
         away = crash(5, "2.5 s", f"recover-after = 6 s; keep-state = {state}")
         rows = rows_of(RETAIN + away)
-        equal(rows("SELECT DISTINCT round(delivered_s, 3) FROM delivery WHERE node = 5 AND publication BETWEEN 3 AND 8"),
+        equal(rows("SELECT DISTINCT round(delivered_s, 3) FROM delivery "
+                   "WHERE node = 5 AND publication BETWEEN 3 AND 8"),
               [(8.54,)], f"a client fills its gaps two round trips after its restart, with keep-state = {state}")
         equal(received(rows, 5), list(range(10)), "all of them")
 
@@ -130,7 +132,8 @@ def returning_clients():
     check("retain = 3 s" in " ".join(text("why", "out", "-j", 1).split()), "why names the retention")
 
     requests = [metrics(THREE + f"retain = 3 s; [scenario] duration = {duration} s" +
-                        crash(5, "2.5 s", "recover-after = 6 s; keep-state = yes"))["requests"] for duration in (60, 600)]
+                        crash(5, "2.5 s", "recover-after = 6 s; keep-state = yes"))["requests"]
+                for duration in (60, 600)]
     equal(requests[0], requests[1], "a client gives up what has expired")
 
     expect("a broker that returns fetches each publication once, and does not pass it on",

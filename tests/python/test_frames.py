@@ -343,8 +343,8 @@ with contextlib.redirect_stderr(io.StringIO()) as notes:
     banyan.load("old-calls", "summary")
 check("rpc_latency_p99_ms" in notes.getvalue(), "and names those without a histogram", notes.getvalue())
 
-write("sites.ini", "[network]\nlatency = 10 ms\nsites = 2\n[overlay]\nkind = chain\nnodes = 6\n[protocol]\nkind = flood\n"
-      "[workload news]\nkind = publish\n[nodes at]\nmembers = each(sites)\n")
+write("sites.ini", "[network]\nlatency = 10 ms\nsites = 2\n[overlay]\nkind = chain\nnodes = 6\n"
+      "[protocol]\nkind = flood\n[workload news]\nkind = publish\n[nodes at]\nmembers = each(sites)\n")
 frame = banyan.run("[scenario]\ninclude = sites.ini\nreplications = 1\nanswer = quorum(2/3)\n", output="included",
                    set={"overlay.nodes": [6, 8]})
 equal((list(frame["quorum_time(2/3)"]), list(frame["deliveries[nodes.at-1]"])), ([10, 10], [30, 40]),

@@ -21,8 +21,8 @@ DYNAMIC_OVERLAYS = "chord cyclon hyparview kademlia narada nice pastry scamp".sp
 GENERATORS = [
     MESH, TREE, "barabasi-albert;edges=4", "chain", "degree-bounded-tree;degree=4", "erdos-renyi;degree=16", "ring",
     "geometric;degree=24", "k-out;degree=8", "multi-tree;trees=4;arity=4", "minimum-spanning-tree;degree=8",
-    "random-tree", "shortest-path-tree;degree=8", "star", "two-tier;core=20;uplinks=2;attach=nearest", "upload-tree;rate=1Mbit/s",
-    "watts-strogatz;degree=8;rewiring=0.1",
+    "random-tree", "shortest-path-tree;degree=8", "star", "two-tier;core=20;uplinks=2;attach=nearest",
+    "upload-tree;rate=1Mbit/s", "watts-strogatz;degree=8;rewiring=0.1",
 ]
 
 SOME, DRAWN, OFTEN = "fraction=10 %;at=1 s", "fraction=10 %;at=1 s;spare=source", "exponential(5 s)"

@@ -90,7 +90,8 @@ def fresh_and_another_file():
 def a_copy_is_no_owner():
     two_files(STAR)
     text("run", "y/s.ini")
-    ends(banyan("run", write("y/s.ini", STAR.replace("10 ms", "30 ms"))), 2, "x/s.ini", "a copy cannot move the results")
+    ends(banyan("run", write("y/s.ini", STAR.replace("10 ms", "30 ms"))), 2, "x/s.ini",
+         "a copy cannot move the results")
     equal(banyan("run", write("x/s.ini", STAR.replace("10 ms", "20 ms"))).returncode, 0, "their own file can")
 
 

@@ -12,7 +12,8 @@ PLACES = r"(?:throughout|(?:at|from|up to|down to) (?:[^;,()]|, (?=[\df]|at ))*)
 
 Answer = collections.namedtuple("Answer", "table points blocks conditions text")
 Point = collections.namedtuple("Point", "title lines")  # a line for each column, with all variants
-Block = collections.namedtuple("Block", "title lines lead unproven")  # a line for each series; a single one has the name ""
+# A block has a line for each series.  A single series has the name "".
+Block = collections.namedtuple("Block", "title lines lead unproven")
 
 
 def read_list(paragraph):
@@ -43,7 +44,8 @@ def block_of(title, lines, text):
     block = Block(title, {}, [], {})
     changes = [what for what, labels in doubts_of(text) if any(title.startswith(f"{label},") for label in labels)]
     for name, line in lines.items():
-        block.lines[name] = with_doubts(line, [what for what in changes if what == f"the change{name and ' of ' + name}"])
+        block.lines[name] = with_doubts(line,
+                                        [what for what in changes if what == f"the change{name and ' of ' + name}"])
         for what, _ in doubts_of(text):
             if found := re.fullmatch(rf"the verdict{name and ' on ' + re.escape(name)}(?: ({PLACES}))?", what):
                 block.unproven[name] = found[1] or ""

@@ -35,7 +35,8 @@ def check_line(label, line, cells):
     """`cells` has a text for each variant."""
     seen.update(re.findall("does not|ot ranked|o value|Not proven|times as|…", line))
     line = line.replace("at least ", ">")
-    words = re.sub(r" 99 %(?= within)| for 99 %|, or \S+ times| Not proven.*| But with .*|(?<=not reach) 99 %|sent from \S+", "", line)
+    words = re.sub(r" 99 %(?= within)| for 99 %|, or \S+ times| Not proven.*| But with .*"
+                   r"|(?<=not reach) 99 %|sent from \S+", "", line)
     named, ranked, is_ranked = [], [], True
     for clause in re.split("[;.] ", words.replace("; …", "")):
         names = re.findall("design-.", clause) or list(cells)

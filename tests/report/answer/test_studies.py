@@ -191,8 +191,9 @@ def subjects():
 
 
 def cheapest():
-    goal = ("[scenario] replications = 3; [workload w] publications = 40; [expect e] metric = latency_mean_ms; op = le; "
-            "value = 1 s; [variant a] [variant b] overlay.kind = ring; ")
+    goal = ("[scenario] replications = 3; [workload w] publications = 40; "
+            "[expect e] metric = latency_mean_ms; op = le; value = 1 s; "
+            "[variant a] [variant b] overlay.kind = ring; ")
     check("Cheapest" in lines_of(by_hand(goal)), "of two designs that meet the goal, the cheapest is named")
     check("Cheapest" not in lines_of(by_hand(goal + "[variant c] network.loss = 50 %")),
           "but none, if one meets it only for the deliveries that arrive")
@@ -436,7 +437,8 @@ def rare_outages():
     has(lines["Tail"], "^mesh (?!.*the order)", "and a lead over the variant that lacks it")
 
     lines = study("one-split")
-    check("the order" in lines["Delivery"] and "order" not in lines["Tail"], "a variant below 99 % is in no order", lines)
+    check("the order" in lines["Delivery"] and "order" not in lines["Tail"],
+          "a variant below 99 % is in no order", lines)
 
 
 def verdict(name, metric):
@@ -445,7 +447,8 @@ def verdict(name, metric):
 
 def percentiles():
     lines = study("small-group")
-    check(all("the order" in lines.get(label, "the order") for label in ("Speed", "Tail")), "equal runs: no order", lines)
+    check(all("the order" in lines.get(label, "the order") for label in ("Speed", "Tail")),
+          "equal runs: no order", lines)
     equal(verdict("small-group", "latency_p99_ms"), "unclear", "nor has their 99th percentile")
 
     lines = changed("small-group", "[scenario]", "[scenario]\nanswer = latency_p99_ms")

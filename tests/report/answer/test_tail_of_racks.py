@@ -36,7 +36,8 @@ write("calls.ini", """[scenario]; duration = 20 s; [network]; latency = 1 ms; [o
 [variant fast]; rpc.orders.service-time = exponential(2 ms)
 """.replace("; ", "\n"))
 line = tail(name="calls.ini")
-check(line.startswith("Tail fast") and "the order of" not in line, "nor is it among random calls without a failure", line)
+check(line.startswith("Tail fast") and "the order of" not in line,
+      "nor is it among random calls without a failure", line)
 
 # A retry takes at least 150 ms.  The crash could cost both clients a run, which says nothing about their order.
 write("replicas.ini", """[scenario]; replications = 20; duration = 6 s; [network]; latency = uniform(2 ms, 8 ms)

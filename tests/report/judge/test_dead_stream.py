@@ -29,5 +29,6 @@ equal(said.count('The goal is at least 99 % for "delivered within 100 ms'), 1, "
 for metric, op, value in ("delivery_ratio", "ge", "99 %"), ("latency_p99_ms", "le", "100 ms"):
     goal = f"[failure f] nodes = 0; [expect g] metric = {metric}; op = {op}; value = {value}; "
     done = banyan("run", scenario(STREAM + CRASH + goal), "--fresh")
-    equal([done.returncode, done.stdout.count(MARK)], [3, 0], f"{metric}: a dead source misses the goal, without a mark")
+    equal([done.returncode, done.stdout.count(MARK)], [3, 0],
+          f"{metric}: a dead source misses the goal, without a mark")
 end()

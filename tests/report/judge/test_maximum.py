@@ -22,7 +22,8 @@ maxima = ask("run", scenario("uniform(10 ms, 100 ms)", STAR), "-j", 1)["variants
 between = (maxima["mean"] + maxima["max"]) / 2
 equal([goal_holds("latency_max_ms", limit) for limit in (between, 100)], [False, True],
       "a limit on a maximum must hold in the slowest run")
-check(goal_holds("percentile(99.9 %)", maxima["max"] + 1e-6), "a limit that every delivery keeps holds for a percentile")
+check(goal_holds("percentile(99.9 %)", maxima["max"] + 1e-6),
+      "a limit that every delivery keeps holds for a percentile")
 
 goal = "[expect e]; metric = latency_max_ms; op = le; value = 100 ms"
 said = " ".join(banyan("run", scenario("uniform(10 ms, 100 ms)", STAR, goal), "-j", 1).stdout.split())
@@ -30,7 +31,8 @@ check("at most 100 ms (all runs)" in said, "the goal says why its value is not t
 
 # Three of the 11 receivers are reached after 33.3, 66.6 and 99.9 ms.  The histogram cannot tell the last from 100 ms.
 chain = scenario("33.3 ms", "kind = chain; nodes = 12")
-shares = ask("run", chain, "-o", "chain", "-j", 1, "--metric", "within(99.95 ms), within(110 ms)")["variants"][0]["metrics"]
+shares = ask("run", chain, "-o", "chain", "-j", 1,
+             "--metric", "within(99.95 ms), within(110 ms)")["variants"][0]["metrics"]
 near(shares["within(99.95 ms)"]["ci95"], [2 / 11, 3 / 11], "a limit that splits a bucket gets an interval")
 near(shares["within(110 ms)"]["ci95"], [3 / 11, 3 / 11], "another one is exact")
 

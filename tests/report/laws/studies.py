@@ -64,7 +64,8 @@ class Study:
         self.variants = []
         for name, protocol in zip(self.names, draw.sample(PROTOCOLS[:8], 3)):
             transport = "protocol.over = datagram; " if "loss" in condition else ""
-            self.variants.append(variant(name, protocol, f"{transport}{draw.choice(MAYBE_IDLE)}; {draw.choice(TWISTS)}"))
+            self.variants.append(variant(name, protocol,
+                                         f"{transport}{draw.choice(MAYBE_IDLE)}; {draw.choice(TWISTS)}"))
 
         # This claim brings the highest percentile into the exports.
         self.tail = lines(condition) + expect("last", "percentile(100 %)", "ge", "0 ms", f"of = {NAMES[0]}")

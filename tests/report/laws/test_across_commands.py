@@ -169,7 +169,8 @@ def table_and_answer(results, screen, scenario):
             names = {label, *re.findall(r"\w+", clause)} & set(NAMES)
             for printed in re.findall(rf"(?<![\w.])({NUMBER})(?![\d.]*\s%\s(?:that )?arrive)", clause) if names else []:
                 applied["answer"] += 1
-                if not is_among(printed, given, [1, 1000]) and not any(is_among(printed, known[name]) for name in names):
+                if (not is_among(printed, given, [1, 1000])
+                        and not any(is_among(printed, known[name]) for name in names)):
                     yield f"no export of {names} has {printed}: {item}"
 
 
@@ -190,7 +191,8 @@ def causes_add_up(results, seed):
 
     stored = query(results.name)("SELECT variant, point, replication, denominator, denominator - numerator FROM run "
                                  "JOIN metric ON metric.run = run.id WHERE name = 'delivery_ratio'")
-    counts = {(name, replication): both for name, point, replication, *both in stored if json.loads(point) == found["point"]}
+    counts = {(name, replication): both for name, point, replication, *both in stored
+              if json.loads(point) == found["point"]}
     for variant in found["mechanisms"]:
         for run in variant["runs"]:
             got, wanted = [run["expected"], sum(run["missed"].values())], counts[variant["variant"], run["replication"]]

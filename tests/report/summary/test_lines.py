@@ -135,7 +135,8 @@ def transport() -> None:
 
     has(case("headers-for-one-variant", "--replications", 1), "(?i)HyParView.* over connections.* resend lost",
         "the different transports are named")
-    check(max(means("bytes_per_byte").values()) < 1.1 * min(means("bytes_per_byte").values()), "and neither pays for headers")
+    check(max(means("bytes_per_byte").values()) < 1.1 * min(means("bytes_per_byte").values()),
+          "and neither pays for headers")
     has(case("headers-for-one-variant", "--replications", 1, "--set", "protocol.over=datagram", "--strict"),
         "note: .*'datagram' has no effect on hyparview", "over = datagram cannot remove connections")
     lacks(written(BASE + RING + FLOOD + "over = datagram\n"), "no effect|Connections", "but is right on a ring")

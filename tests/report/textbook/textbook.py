@@ -134,7 +134,8 @@ def mean_of_half():
     data(HALF, "run")
     with open(folder(HALF) / "results/case/runs.csv") as file:
         rows = list(csv.DictReader(file))
-    need(0 < sum(float(row["publications"]) == 20 for row in rows) < 10, "the case needs runs with and without a source")
+    need(0 < sum(float(row["publications"]) == 20 for row in rows) < 10,
+         "the case needs runs with and without a source")
     return sum((float(row["deliveries"]) - 140) / 60 for row in rows) / len(rows)  # 8 crash, and 6 receivers remain
 
 

@@ -68,7 +68,8 @@ def compare(designs, conditions, sweep):
     what = f"{designs} in {conditions} with {list(sweep)}"
     equal([row["case"] for row in rows[::2]], [name for _, name, _ in plan], f"{what}: every variant has every case")
     equal({float(row["window_start_s"]) for row in rows},
-          {min(FAILS_AT[name] for name in conditions if name in FAILS_AT)}, f"{what}: the first failure opens the window")
+          {min(FAILS_AT[name] for name in conditions if name in FAILS_AT)},
+          f"{what}: the first failure opens the window")
 
     wrong = []
     for i, (design, condition, point) in enumerate(plan):

@@ -68,7 +68,8 @@ def main(seed=1, studies=30):
         outcomes[outcome] += 1
         may_switch = not condition and added_size in LARGE and "over connections" in screen
         may_refuse = bool(condition)
-        check({"same": True, "refused": may_refuse, "switched": may_switch}[outcome], f"the other rows: {outcome}", study)
+        check({"same": True, "refused": may_refuse, "switched": may_switch}[outcome],
+              f"the other rows: {outcome}", study)
 
     check(outcomes["same"] and outcomes["refused"], "some studies were accepted, and some refused", outcomes)
     end()

@@ -75,7 +75,8 @@ def ask(what, keys, *studies, options=()):
         for path, study in zip(paths, studies):
             write(path, pasted(study.replace("protocol.over = auto\n", ""), sum(picked, [])))
         refused += errors(*paths, *options).values()
-    check(all(len(offer) == 2 for offer in offers) and not refused, f"{what}: each choice is accepted", (offers, refused))
+    check(all(len(offer) == 2 for offer in offers) and not refused,
+          f"{what}: each choice is accepted", (offers, refused))
     return found
 
 
@@ -83,8 +84,10 @@ for what, keys, study in (
         ("no loss", [], STATIC + DYNAMIC + SIZES),
         ("a crash", [], STATIC + DYNAMIC + "[failure f]\nkind = crash\ncount = 1\n"),
         ("a failure that loses nothing", [], STATIC + DYNAMIC + LOSS.replace("5 %", "0 %")),
-        ("a link that loses nothing", [], STATIC + DYNAMIC + "[failure f]\nkind = link-loss\ntarget = 0-1\nvalue = 0 %\n"),
-        ("a link that loses some", ["over"], STATIC + DYNAMIC + "[failure f]\nkind = link-loss\ntarget = 0-1\nvalue = 1 %\n"),
+        ("a link that loses nothing", [],
+         STATIC + DYNAMIC + "[failure f]\nkind = link-loss\ntarget = 0-1\nvalue = 0 %\n"),
+        ("a link that loses some", ["over"],
+         STATIC + DYNAMIC + "[failure f]\nkind = link-loss\ntarget = 0-1\nvalue = 1 %\n"),
         ("static rows", [], STATIC + CYCLON + CUT),
         ("one dynamic overlay", [], DYNAMIC + CUT + SIZES),
         ("coded and UDP rows", [], DYNAMIC + CODED + UDP + CUT),
@@ -134,7 +137,8 @@ for what, study, keys in (("static rows", RING + STATIC, []),
                           ("a large row", RING + DYNAMIC + "workload.w.size = 15 kB\n", [OVER, TIMEOUT])):
     said = text("worst", write("worst.ini", COMMON + study), "--cut", 2, "--runs", 10, "-o", "worst", "-j", 1)
     words = shlex.split(re.search(r"banyan (run .*--only ring.*)", said)[1])
-    equal([word for word in words if word.startswith(("protocol.", "network."))], keys, f"worst states the transport: {what}")
+    equal([word for word in words if word.startswith(("protocol.", "network."))], keys,
+          f"worst states the transport: {what}")
     done = banyan(*words)
     check(done.returncode == 0, "and its command is accepted", done.stderr)
 end()

@@ -28,7 +28,8 @@ def narada():
     says(0, "", "a longer ping needs no other key", "check", file(*mesh, "overlay: ping = 10 s"))
 
     # Each copy occupies an uplink for 8 s.
-    busy = "network: upload = 1 Mbit/s\nprotocol: over = datagram\nworkload w: size = 1 MB; publications = 2; interval = 3 s"
+    busy = "network: upload = 1 Mbit/s\nprotocol: over = datagram\n" \
+           "workload w: size = 1 MB; publications = 2; interval = 3 s"
     ratios = [means("delivery_ratio", *mesh, busy, setting, runs=2)[0]
               for setting in ("", "overlay: neighbor-timeout = 1 h", "overlay: suspect-busy = yes")]
     near(ratios[0], ratios[1], "a busy neighbor does not count as failed", absolute=0.1)
@@ -41,8 +42,8 @@ def gossipsub():
     for scores in "no", "yes":
         near(means("mesh_degree", *mesh, f"protocol: scores = {scores}")[0], specified,
              f"the mesh is as large as with subscription messages; scores = {scores}", absolute=0.6)
-    equal(means("delivery_ratio", *mesh, "scenario: settle = 0 s\nprotocol: d-lazy = 0; gossip-factor = 0", runs=1), [1],
-          "without settling, the mesh exists at the first publication")
+    equal(means("delivery_ratio", *mesh, "scenario: settle = 0 s\nprotocol: d-lazy = 0; gossip-factor = 0", runs=1),
+          [1], "without settling, the mesh exists at the first publication")
 
     stream = "workload w: publications = 100\noverlay: degree = 12; nodes = 40\nprotocol: scores = yes"
     equal(means("prunes", *mesh, stream, runs=1), [0], "scores prune no honest neighbor")
@@ -62,8 +63,8 @@ workload w: kind = publish; publications = 1; size = {size:.0f} B"""
              f"over = {over} is about as slow under loss as the formula of Mathis says", relative=0.4)
 
     calls = link, "protocol: over = rpc"
-    says(2, "s.ini:10: [protocol] over: 'rpc' is not supported with loss", "a large call under loss is refused", "check",
-         file(*calls))
+    says(2, "s.ini:10: [protocol] over: 'rpc' is not supported with loss", "a large call under loss is refused",
+         "check", file(*calls))
     for remedy in "network: loss = 0", "workload w: size = 14480 B", "workload w: packets = 1000":
         says(0, "", f"but not with {remedy}", "check", file(*calls, remedy))
 

@@ -85,7 +85,8 @@ near(mean("set.ini", "latency_max_ms"), 5 * 50 + 20, "also that of a node set", 
 # The request for a publication comes two round trips after it was sent.
 path = study(RING, PLUMTREE, "latency = 10 s", "publications = 2\ninterval = 100 s",
              "[failure f]\nkind = crash\nnodes = 1\nat = 99 s")
-equal(mean(path, "delivery_ratio", "--set", "scenario.drain=200 s"), 1, "a node keeps a publication for distant neighbors")
+equal(mean(path, "delivery_ratio", "--set", "scenario.drain=200 s"), 1,
+      "a node keeps a publication for distant neighbors")
 
 # The margin is 1 ms, twice the jitter's p99, and the time to send and process 16 packets.
 TRIANGLE = "kind = ring\nnodes = 3"
@@ -123,13 +124,15 @@ MESH = "kind = random-regular\ndegree = 5\nnodes = 100"
 write("cities.csv", "name,latitude,longitude\nBerlin,52.5,13.4\nParis,48.9,2.4\nLondon,51.5,-0.1\nNew York,40.7,-74.0\n"
       "Seattle,47.6,-122.3\nTokyo,35.7,139.7\nSydney,-33.9,151.2\nLima,-12.0,-77.0\n")
 for latency in ("uniform(10 ms, 100 ms)", "lognormal(50 ms, 0.8)", "cities(cities.csv)"):
-    for protocol, source, key in ((PLUMTREE, "0", "timeout1"), (PLUMTREE, "random", "timeout1"), (PULL, "0", "timeout")):
+    for protocol, source, key in ((PLUMTREE, "0", "timeout1"), (PLUMTREE, "random", "timeout1"),
+                                  (PULL, "0", "timeout")):
         path = study(MESH, protocol, f"latency = {latency}", f"publications = 20\nsource = {source}", runs=2)
         near(mean(path, "bytes_per_byte"), mean(path, "bytes_per_byte", "--set", f"protocol.{key}=9 s"),
              f"without failures, the timers cost little: {protocol}, {latency}, source = {source}",
              relative=0.15 if source == "random" and not latency.startswith("uniform") else 0.02)
 
-# A stream needs handshakes, and slow start for large messages.  A tree sends each byte once, and adds a few for control.
+# A stream needs handshakes, and slow start for large messages.
+# A tree sends each byte once, and adds a few for control.
 for over in ("stream", "zeromq", "queue"):
     for protocol in PLUMTREE, PULL:
         path = study("kind = random-regular\ndegree = 4\nnodes = 30", f"{protocol}\nover = {over}",

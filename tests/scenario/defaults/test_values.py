@@ -34,7 +34,8 @@ equal(listed(scenario(PLAIN)), ["scenario.drain = auto", "scenario.cost-window =
       "keys without an effect or a change are not listed")
 supplies("tree", "drain = 800 s; heartbeat = -; retry = 32 s; max-degree = 3", TREE, FILE)
 supplies("pull", "timeout = 64.001 s; timeout-trips = 2; period = 5 s; availability = -", PULL, FILE, DATAGRAMS)
-supplies("pull over connections, with 12 round trips of slow start", "timeout = 64.001 s; timeout-trips = 14", PULL, FILE, NEAR)
+supplies("pull over connections, with 12 round trips of slow start", "timeout = 64.001 s; timeout-trips = 14",
+         PULL, FILE, NEAR)
 supplies("periodic pull keeps its period", "period = -", PULL, "protocol.announce = periodic")
 supplies("Scribe", "timeout = 3.5 s; max-degree = upload", SCRIBE, STREAM)
 supplies("Scribe without a stream", "timeout = 3.5 s; max-degree = -", SCRIBE, FILE)

@@ -35,7 +35,8 @@ seed = 8
 [overlay]
 kind = ring
 """
-WHOLE = FLEET.replace("seed = 7", "seed = 8").replace("kary-tree\narity = 3", "ring").replace("rtt.txt", "shared/rtt.txt") + VARIANTS
+WHOLE = (FLEET.replace("seed = 7", "seed = 8").replace("kary-tree\narity = 3", "ring")
+         .replace("rtt.txt", "shared/rtt.txt") + VARIANTS)
 
 
 def runs(directory):
@@ -66,7 +67,8 @@ check(query("results/study")("SELECT value FROM meta WHERE key = 'scenario'")[0]
       "the question is that of the study")
 
 write("shared/fleet.ini", FLEET.replace("loss = 1 %", "loss = 20 %"))
-check("2 of 4 runs reused" in simulate("study.ini"), "an edit of an included file repeats only the runs that it changes")
+check("2 of 4 runs reused" in simulate("study.ini"),
+      "an edit of an included file repeats only the runs that it changes")
 simulate(write("whole.ini", WHOLE.replace("loss = 1 %", "loss = 20 %")))
 check(runs("results/study") == runs("results/whole"), "and gives the runs of the edited text")
 
@@ -98,7 +100,8 @@ check("did you mean 'include'" in said and "paste" not in said, "a misspelt key 
 write("second.ini", "# back\n[scenario]\ninclude = first.ini\n")
 says(2, "second.ini:3: [scenario] include: first.ini would include itself", "a cycle is an error", "check",
      write("first.ini", "[scenario]\ninclude = second.ini\n"))
-says(2, "self.ini:2: ", "so is a file that includes itself", "check", write("self.ini", "[scenario]\ninclude = ./self.ini\n"))
+says(2, "self.ini:2: ", "so is a file that includes itself",
+     "check", write("self.ini", "[scenario]\ninclude = ./self.ini\n"))
 says(2, "lost.ini:2: [scenario] include: nowhere.ini", "and a missing file", "check",
      write("lost.ini", "[scenario]\ninclude = nowhere.ini\n"))
 says(2, "write it in [scenario]", "--set cannot include", "check", "study.ini", "--set", "scenario.include=base.ini")

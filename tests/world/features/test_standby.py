@@ -49,8 +49,8 @@ def roles():
 
     other = "[workload other] kind = publish; source = 4; publications = 20; interval = 1 s; "
     equal(run(scenario(STANDBY + dies + other + RECORD), "-j", 1)(
-        "SELECT source, count(*) FROM publication WHERE payload_messages > 0 GROUP BY source"), [(0, 5), (2, 12), (4, 20)],
-        "another workload keeps its source")
+        "SELECT source, count(*) FROM publication WHERE payload_messages > 0 GROUP BY source"),
+        [(0, 5), (2, 12), (4, 20)], "another workload keeps its source")
 
 
 def measures():

@@ -93,7 +93,8 @@ def errors():
     refuses("an overlay of members", BROKER + "[group g] members = 5; overlay = members; [workload w] group = g",
             "overlay", "overlay = all")
     refuses("a row that lacks a set", BROKER + "[failure f] kind = crash; nodes = nodes(brokers); [variant one] "
-            "protocol.brokers = 1; [variant mesh] protocol.kind = flood", "nodes", "protocol 'broker'", "[nodes brokers]")
+            "protocol.brokers = 1; [variant mesh] protocol.kind = flood",
+            "nodes", "protocol 'broker'", "[nodes brokers]")
     refuses("keys for a set that a row lacks", BROKER + "[nodes brokers] network.upload = 1 Gbit/s; [variant one] "
             "protocol.brokers = 1; [variant mesh] protocol.kind = flood", "[nodes", "as nodes.brokers.KEY")
     refuses("such a set on sockets", BROKER.replace("nodes = yes", "nodes = no") + "[scenario] run-on = sockets; "
