@@ -14,8 +14,7 @@ extern QuestionOptions question_options;
 #define QUESTION_OPTIONS QUESTION_OPTIONS_WITH_FORMATS("table (default) or json")
 #define QUESTION_OPTIONS_WITH_FORMATS(formats) \
     SET_OPTION(question_options.sets), SEED_OPTION(question_options.seed), JOBS_OPTION(question_options.jobs), \
-        { "format", 0, 0, G_OPTION_ARG_STRING, &question_options.format, "output format: " formats, \
-          "FORMAT" }, \
+        { "format", 0, 0, G_OPTION_ARG_STRING, &question_options.format, "output format: " formats, "FORMAT" }, \
         FORCE_OPTION, PLUGIN_OPTION
 
 /* Checks the options, loads the plug-ins, and sets *experiment from them, without its plan.  Free *overrides. */

@@ -18,7 +18,8 @@ static const char *const hints[][2] = {
     { "gossipsub/idontwant-obey", "protocol.idontwant=yes;protocol.validation=100 ms;workload.w.size=2 kB" },
     { "gossipsub/p3-threshold", "protocol.scores=yes;protocol.p3-weight=-1;protocol.p3-activation=1 s" },
     { "gossipsub/p3-window", "protocol.scores=yes;protocol.p3-weight=-1;protocol.p3-activation=1 s" },
-    { "gossipsub/p3b-decay", "protocol.scores=yes;protocol.p3-weight=-1;protocol.p3b-weight=-1;protocol.p3-activation=1 s" },
+    { "gossipsub/p3b-decay",
+      "protocol.scores=yes;protocol.p3-weight=-1;protocol.p3b-weight=-1;protocol.p3-activation=1 s" },
     { "gossipsub/opportunistic-peers", "protocol.scores=yes;protocol.opportunistic-threshold=1000;"
                                        "protocol.opportunistic-heartbeats=1" },
     { "tree/prune", "protocol.recover=no;group.g.members=0..3;workload.w.group=g" },

@@ -34,7 +34,8 @@ Message digest_new(Node *self)
         list[i] = window->pieces[i].publication;
 
     const GossipConfig *config = node_config(self);
-    bool may_withhold = config->hop_limit != PARAM_NO_COUNT || config->clock == CLOCK_SYNCHRONOUS || node_is_client(self);
+    bool may_withhold =
+        config->hop_limit != PARAM_NO_COUNT || config->clock == CLOCK_SYNCHRONOUS || node_is_client(self);
     for (uint32_t i = 0; may_withhold && i < window->count; i++)
         if (!would_send(self, &window->pieces[i]))
             list[window->count + withheld++] = list[i];

@@ -27,8 +27,8 @@ typedef struct {
 extern const MetricName tree_counters[];
 
 /* The callbacks of the Protocol. */
-bool brokers_prepare(const void *config, const ProtocolScope *scope, void *shared, GError **error);
-void brokers_release(void *shared);
+bool brokers_prepare(const void *config, const ProtocolScope *scope, void *data, GError **error);
+void brokers_release(void *data);
 void brokers_start(Node *self);
 void brokers_stop(Node *self);
 void brokers_publish(Node *self, const Message *publication);

@@ -212,7 +212,8 @@ static char *hint_text(const Hint *hint, const Vocabulary *words, const char *wo
     if (!hint->key || hint->misspelled) {
         g_autoptr(GPtrArray) names = key_names(words);
         g_autofree char *hint_or_list = suggest_from(word, names);
-        if (!words->variant || names->len <= SUGGEST_LISTED || suggest_nearest(word, (char *const *)names->pdata, names->len))
+        if (!words->variant || names->len <= SUGGEST_LISTED ||
+            suggest_nearest(word, (char *const *)names->pdata, names->len))
             return g_steal_pointer(&hint_or_list);
         return g_strdup_printf("%s ('banyan explain %s' lists all)", hint_or_list, words->variant->name);
     }

@@ -30,7 +30,8 @@ void join_write_key(Join *join, const char *key, const char *value)
 
 void join_mark(Join *join, guint variant, const Section *section, const Entry *entry)
 {
-    LineOrigin origin = { variant, entry ? entry->line : section->line, section->title, entry ? entry->key : NULL, NULL };
+    LineOrigin origin = { variant, entry ? entry->line : section->line, section->title, entry ? entry->key : NULL,
+                          NULL };
     const LineMap *included = faults_line_map(join->variants[variant].file->errors);
     if (included) {
         LineOrigin written = line_map_find(included, origin.line, NULL, NULL);

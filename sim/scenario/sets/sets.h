@@ -7,7 +7,7 @@
 #pragma once
 #include "scenario/scenario.h"
 
-enum { SETS_MOST = 63 };    /* a run needs one more bit, for the nodes in no set */
+enum { SETS_MOST = 63 }; /* a run needs one more bit, for the nodes in no set */
 enum { PARTS_MOST = 1000 };
 #define SET_OTHERS "others" /* the name of the nodes in no set, apart from the tiers */
 #define SET_SIZE_UNKNOWN UINT32_MAX
@@ -16,18 +16,18 @@ typedef enum { TIER_NONE, TIER_CORE, TIER_CLIENTS } Tier;
 
 typedef struct {
     const char *name;
-    Tier tier;               /* TIER_NONE: a section selects the members; otherwise see tiers.h */
+    Tier tier; /* TIER_NONE: a section selects the members; otherwise see tiers.h */
     Nodes members;
-    uint32_t size;           /* the result of node_set_size() for all nodes of the scenario */
-    int spare;               /* 1: a random draw takes the sources last */
-    bool heaviest;           /* true if the share or count in `members` takes the nodes with the largest weights */
-    char **places;           /* the members are the nodes at these places; NULL: `members` selects them */
-    bool names_sites;        /* true if `places` can be sites; the numbers among them are only sites */
-    const char *site;        /* of a part: in a run, its members are the nodes of the site with this name; or NULL */
-    bool is_divided;         /* true for a section with each(…); `members` are those of all its parts */
+    uint32_t size;    /* the result of node_set_size() for all nodes of the scenario */
+    int spare;        /* 1: a random draw takes the sources last */
+    bool heaviest;    /* true if the share or count in `members` takes the nodes with the largest weights */
+    char **places;    /* the members are the nodes at these places; NULL: `members` selects them */
+    bool names_sites; /* true if `places` can be sites; the numbers among them are only sites */
+    const char *site; /* of a part: in a run, its members are the nodes of the site with this name; or NULL */
+    bool is_divided;  /* true for a section with each(…); `members` are those of all its parts */
     uint32_t first_part, part_count; /* its parts in NodeSets.parts */
-    NetworkSettings network; /* only the keys in `network_keys` are filled */
-    GArray *network_keys;    /* array of Param, with PARAM_END after the last */
+    NetworkSettings network;         /* only the keys in `network_keys` are filled */
+    GArray *network_keys;            /* array of Param, with PARAM_END after the last */
 } NodeSet;
 
 /* The configuration of the protocol for some of the nodes. */
@@ -40,8 +40,8 @@ typedef struct {
 typedef struct NodeSets {
     NodeSet list[SETS_MOST];
     uint32_t count;
-    bool too_many;             /* true if the file has more than SETS_MOST */
-    NodeSet *parts;            /* of all sections */
+    bool too_many;  /* true if the file has more than SETS_MOST */
+    NodeSet *parts; /* of all sections */
     uint32_t part_count;
     GArray *givers;            /* array of uint64_t: for each key of the protocol, the sets that have it */
     ProtocolProfile *profiles; /* all that a node can have, sorted by `sets` */

@@ -243,8 +243,7 @@ static void the_common_deadline_is_rounded_up_to_two_digits(void)
     static const Described rows[] = {
         { "interruption_limit_ms: 0.0042", "*= 0.005 ms*" },
         { "interruption_limit_ms: 99; [scenario]; deadline = 1 s", "*= 99 ms*" },
-        { AT(a, 5) RUNS AT(b, 9) "interruption_limit_ms: 121; [variant b]; scenario.deadline = 1 s",
-          "*= 130 ms*" },
+        { AT(a, 5) RUNS AT(b, 9) "interruption_limit_ms: 121; [variant b]; scenario.deadline = 1 s", "*= 130 ms*" },
     };
     EACH_ROW (row, rows)
         check_description(row, describe_lateness);
