@@ -74,7 +74,7 @@ def crashed(scenario: str, *sets: str) -> Any:
 says(2, "'fraction'", "budget gets a hint", "check", write("s.ini", STAR + "budget = 20 %\n"))
 BOTH = STAR.replace("kind = attack", "kind = crash\nfraction = 20 %") + "[sweep]\nfailure.f.kind = crash, attack\n"
 equal(crashed(BOTH), [(4,), (4,)], "one fraction for both kinds")
-for spare, ratio in ("", 1), ("spare = none\n", None):
+for spare, ratio in ("", 1), ("spare = none\n", 0):
     rows = metrics(STAR + "fraction = 20 %\n" + spare)
     equal(rows[0][2] if rows[0][1] == "delivery_ratio" else None, ratio,
           f"the source with {spare.strip() or 'the defaults'}")

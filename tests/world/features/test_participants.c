@@ -151,6 +151,7 @@ static void a_tree_by_latency_uses_the_latencies_of_the_members(void)
 static void a_restart_does_not_start_an_outsider(void)
 {
     g_autoptr(Plan) plan = group_plan(50, TREE "repair = root\n", "0..9", "members",
+                                      "publications = 10\n"
                                       "[failure f]\nkind = crash\nnodes = 20..49\nat = 1 s\nrecover-after = 1 s\n");
     g_assert_cmpfloat(copies(plan), ==, 9);
     g_assert_cmpfloat(metric_of(plan, 0, "available_mean"), ==, 1);
