@@ -74,6 +74,6 @@ refused "table, lines or none" flood --format csv
 refused "1 to 64" flood --threads 0
 refused "use one workload" flood tree -n 1000 --edges "$work/x"
 "$banyan" bench flood -n 100 -r 1 --edges "$work/no/such" --format none > "$work/out" 2>&1
-[ $? = 1 ] && grep -q "cannot write" "$work/out"
-outcome $? "exit status 1 if the file cannot be written"
+[ $? = 2 ] && grep -q "cannot write" "$work/out"
+outcome $? "a file in a missing directory is invalid input"
 echo "1..$n"
