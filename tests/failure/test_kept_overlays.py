@@ -64,7 +64,12 @@ def delivery():
 
 def blackout():
     """The nodes' first heartbeats are spread over a period, so they rebuild the hierarchy as fast as empty ones."""
-    found = gains("nice", "kind = crash\nfraction = 100 %\nspare = none\nat = 2.5 s\nrecover-after = 6 s", 40)
+    everybody = "kind = crash\nfraction = 100 %\nspare = none\nat = 2.5 s\nrecover-after = 6 s"
+    found = gains("narada", everybody)
+    check(statistics.mean(found) > 2 * statistics.stdev(found) / len(found) ** 0.5,
+          "narada: the links to former neighbors hasten the routes after a restart of all nodes", found)
+
+    found = gains("nice", everybody, 40)
     check(statistics.mean(found) > -0.002,
           "nice: a restart of all nodes loses far less than half a heartbeat (2 %)", found)
 
