@@ -152,7 +152,11 @@ def model_groups(c, db):
             for p in others:
                 if covers(present, p.time, p.time):
                     count["expected"] += 1
-                    latencies += [got[p.time] - p.time] if p.time in got else []
+                    count["expected and got"] += p.time in got
+
+                # A copy that follows an absence of its receiver has no latency.
+                if p.time in got and covers(present, p.time, got[p.time]):
+                    latencies.append(got[p.time] - p.time)
                 if covers(present, p.time, min(c.end, p.time + c.deadline)):
                     count["stayed"] += 1
                     count["stayed and got"] += p.time in got
@@ -161,7 +165,7 @@ def model_groups(c, db):
                     count["joins"] += 1
                     waits += sorted(time - a for time in got.values() if a <= time < b)[:1]
     return dict({name: count[name] for name in ("deliveries", "payload_messages", "control_messages")},
-                delivery_ratio=ratio(len(latencies), count["expected"]), latency_mean_ms=mean_ms(latencies),
+                delivery_ratio=ratio(count["expected and got"], count["expected"]), latency_mean_ms=mean_ms(latencies),
                 delivery_ratio_stayed=ratio(count["stayed and got"], count["stayed"]),
                 delivery_ratio_all=ratio(count["deliveries"], count["all"]),
                 non_member_share=ratio(count["strays"], count["copies"]),
