@@ -6,6 +6,7 @@ set -u
 
 ln -s "$BANYAN" banyan
 ln -s "$tree/scenarios" "$tree/topologies" .
+"$BANYAN" plot scenarios/map.ini > /dev/null 2>&1
 execute "$tree/README.md"
 for kind in protocols overlays; do
     claimed=$(sed -n "s/.*More than \([0-9]*\) $kind.*/\1/p" "$tree/README.md")
@@ -18,14 +19,14 @@ for name in GossipSub Plumtree Scribe SplitStream HyParView Cyclon Narada NICE C
 done
 drawn=results/tree-vs-mesh/plots/summary.svg
 "$BANYAN" run scenarios/tree-vs-mesh.ini --format none && "$BANYAN" plot results/tree-vs-mesh > /dev/null 2>&1
-"$BANYAN" plot first.ini > /dev/null 2>&1
+"$BANYAN" plot scenarios/tree.ini scenarios/mesh.ini > /dev/null 2>&1
 cmp "$drawn" results/first/plots/summary.svg && cmp "$drawn" results/tree+mesh/plots/summary.svg
 outcome $? "the demo, the example and the two files draw the same picture"
 "$BANYAN" run first.ini > printed 2>&1 && ! grep -iE '^(note|warning):' printed
 outcome $? "the example prints no note or warning"
-diff <(sed -n '/^Scenario   first/,$ { /^```$/q; p }' "$tree/README.md"; echo) \
+diff <(sed -n '/^Scenario   first/,$ { /^```$/q; p }' "$tree/sim/docs/first-study.md"; echo) \
     <("$BANYAN" run first.ini 2> /dev/null | sed '/^The results are in/,$d')
-outcome $? "the README shows the whole screen, up to the next commands"
+outcome $? "the first study shows the whole screen, up to the next commands"
 version=$("$BANYAN" --version | cut -d ' ' -f 2)
 grep -qF "version = {$version}" "$tree/README.md" && grep -m 1 '^## ' "$tree/.github/RELEASES.md" | grep -qF "## $version ("
 outcome $? "the citation and the release notes have the version of the program, $version"
