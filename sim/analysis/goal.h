@@ -18,7 +18,3 @@ char *goal_bound_note(const Expect *goal);
 /* Returns the note that a search by the interruption favours slow settings; NULL if there is a deadline, or if neither
  * a goal (Expect *) nor the cost is the interruption.  Free it. */
 char *goal_lateness_note(const GPtrArray *goals, const char *cost, const Scenario *scenario);
-
-/* The least and the largest value that a goal allows; infinite if it has no such bound. */
-double goal_least(const Expect *goal);
-double goal_most(const Expect *goal);

@@ -114,24 +114,13 @@ static sqlite3 *database_new(GError **error)
     return database_exec(db, IN_MEMORY, "PRAGMA journal_mode = OFF; BEGIN", error) ? g_steal_pointer(&db) : NULL;
 }
 
-/* The result takes over *db. */
-static Samples *read_all(sqlite3 **db, GError **error)
-{
-    Samples *samples = samples_borrow(*db, NULL, SAMPLES_ALL, error);
-    if (samples) {
-        samples->borrows = false;
-        *db = NULL;
-    }
-    return samples;
-}
-
 Samples *trial_samples_new(const TrialRuns *runs, const TrialVariant *variants, guint count, GError **error)
 {
     g_auto(GStrv) names = unused_names(runs->plan, count);
     g_autoptr(sqlite3) db = database_new(error);
     bool is_filled = db && describe(db, runs, variants, names, error) && store_runs(db, runs, variants, names, error) &&
                      upgrade_view(db, IN_MEMORY, error);
-    return is_filled ? read_all(&db, error) : NULL;
+    return is_filled ? samples_adopt(g_steal_pointer(&db), NULL, SAMPLES_ALL, error) : NULL;
 }
 
 Samples *trial_samples_apart(const Plan *plan, const Trial *list, guint count, GError **error)
@@ -147,5 +136,5 @@ Samples *trial_samples_apart(const Plan *plan, const Trial *list, guint count, G
             return NULL;
 
     g_clear_pointer(&rows, rows_free);
-    return read_all(&db, error);
+    return samples_adopt(g_steal_pointer(&db), NULL, SAMPLES_ALL, error);
 }

@@ -81,7 +81,7 @@ static bool conclude_strictly(const Choice *choice, GError **error)
             g_ptr_array_remove_index(notices, i);
 
     warnings_of_analysis(notices);
-    return warnings_conclude_search(!best->too_few_runs && !best->bound_goal, error);
+    return warnings_conclude_search(!evidence_lacks_runs(best->proof) && !best->proof.bound_goal, error);
 }
 
 /* Stores and prints the result.  Fails with SIM_ERROR_EXPECTATION if no protocol meets the goal. */

@@ -123,7 +123,7 @@ GArray *print_metrics(Samples *samples, const PrintOrder *order, GError **error)
         if (could_have(samples, *name)) {
             guint empty = samples_add_empty(samples, *name);
             g_array_append_val(chosen, empty);
-            if (!samples_extremes(samples, empty, &(double){ 0 }, &(double){ 0 }))
+            if (!samples_has_value(samples, *name))
                 note_missing_metric(samples, *name);
             continue;
         }

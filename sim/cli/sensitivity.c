@@ -17,6 +17,7 @@
 #include "report/format/layout.h"
 #include "analysis/sensitivity/sensitivity.h"
 #include "analysis/sensitivity/sensitivity_picture.h"
+#include "report/stored/planned.h"
 #include "report/stored/settings.h"
 #include "scenario/metrics.h"
 #include "scenario/own/requested.h"
@@ -115,7 +116,7 @@ static bool choose_question(Samples *samples, Sensitivity *sensitivity, GError *
     sensitivity->metrics = g_strdupv((char *[]){ (char *)samples_metric(samples, first),
                                                  reached < 0 || (guint)reached == first ? NULL : REACHED, NULL });
 
-    if (sensitivity_is_time(sensitivity->metrics[0]) || samples_find(samples->metrics, TAIL_LATENCY) < 0)
+    if (measure_is_time(sensitivity->metrics[0]) || samples_find(samples->metrics, TAIL_LATENCY) < 0)
         sensitivity->latency_metric = NULL;
     return true;
 }
@@ -151,13 +152,11 @@ static void announce(const Experiment *experiment, const Sensitivity *sensitivit
 static double slowness_of(const Samples *samples, const Sensitivity *sensitivity)
 {
     const Plan *plan = sensitivity->plan;
-    int p = samples_find(samples->points, plan->points[sensitivity->point].json);
-    int m = samples_find(samples->metrics, "wall_s");
     double measured = 0, estimated = 0;
-    for (uint32_t i = 0; p >= 0 && m >= 0 && i < plan->variant_count; i++) {
-        int v = samples_find(samples->variants, plan->variants[i]);
-        if (v >= 0)
-            measured += samples_mean(samples, (guint)v, (guint)p, (guint)m).value;
+    for (uint32_t i = 0; i < plan->variant_count; i++) {
+        RowId row;
+        if (plan_find_row(plan, i, sensitivity->point, samples, &row))
+            measured += samples_value(samples, row.variant, row.point, "wall_s");
         estimated += world_seconds(plan->scenarios[i * plan->point_count + sensitivity->point]);
     }
     return measured > estimated ? measured / estimated : 1;

@@ -119,8 +119,7 @@ guint plot_worst_point(Samples *samples, const GArray *points, guint variant)
 {
     guint metric = main_metric(samples), worst = g_array_index(points, guint, points->len - 1);
     if (!samples->metrics->len) return worst;
-    const MetricName *known = measure_find(samples_metric(samples, metric));
-    double sign = known && known->better == BETTER_HIGHER ? -1 : 1, most = -INFINITY;
+    double sign = measure_better(samples_metric(samples, metric)) == BETTER_HIGHER ? -1 : 1, most = -INFINITY;
     for (guint i = 0; i < points->len; i++) {
         double harm = sign * samples_mean(samples, variant, g_array_index(points, guint, i), metric).value;
         if (harm >= most) most = harm, worst = g_array_index(points, guint, i);

@@ -68,12 +68,10 @@ static KindTotal sum_from(const GArray *kinds, guint first)
 
 double traffic_segment_bytes(const Samples *samples, guint variant, guint point)
 {
-    int ratio = samples_find(samples->metrics, "bytes_per_byte");
-    int bytes = samples_find(samples->metrics, "bytes");
-    if (ratio < 0 || bytes < 0)
+    if (samples_find(samples->metrics, "bytes") < 0)
         return 0;
 
-    g_autoptr(GArray) runs = samples_runs(samples, variant, point, (guint)ratio);
+    g_autoptr(GArray) runs = samples_runs(samples, (RowId){ variant, point }, "bytes_per_byte");
     double sum = 0;
     g_autoptr(OutsideWindow) outside = outside_window_read(samples, variant, point);
     for (guint i = 0; i < runs->len; i++) {
@@ -81,7 +79,7 @@ double traffic_segment_bytes(const Samples *samples, guint variant, guint point)
         uint32_t replication = run->replication;
         sum += run->numerator + outside_window_amount(outside, replication, "bytes") +
                outside_window_amount(outside, replication, "segment_bytes");
-        sum -= samples_at(samples, variant, point, (guint)bytes, replication);
+        sum -= samples_named_at(samples, (RowId){ variant, point }, "bytes", replication);
     }
     return runs->len ? sum / runs->len : 0;
 }

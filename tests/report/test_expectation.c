@@ -60,8 +60,8 @@ static void operators(Results *results, gconstpointer unused)
         const Verdict *verdict = &g_array_index(verdicts, Verdict, 0);
         g_test_message("row %zu", i);
         g_assert_true(verdict->holds == rows[i].holds);
-        if (isnan(rows[i].observed)) g_assert_true(isnan(verdict->observed));
-        else g_assert_cmpfloat_with_epsilon(verdict->observed, rows[i].observed, 1e-15);
+        if (isnan(rows[i].observed)) g_assert_true(isnan(verdict->quoted.observed.value));
+        else g_assert_cmpfloat_with_epsilon(verdict->quoted.observed.value, rows[i].observed, 1e-15);
         g_autofree char *condition = expectation_condition(&expect);
         if (rows[i].expected) g_assert_cmpstr(condition, ==, rows[i].expected);
     }

@@ -12,6 +12,12 @@ typedef struct {
     const Expect *bound_goal; /* an upper limit that only a lower bound meets; else NULL */
 } Evidence;
 
+/* True if the runs meet the goals, but a rare failure could turn this. */
+static inline bool evidence_lacks_runs(Evidence evidence)
+{
+    return evidence.unproven.doubt != DOUBT_NONE;
+}
+
 /* `runs` is an array of MeasuredRun *.  The setup keeps the result, because the search often begins again. */
 Evidence evidence_of(const Contender *contender, Setup *setup, const GPtrArray *runs);
 

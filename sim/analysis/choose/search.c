@@ -294,11 +294,6 @@ static bool is_clearly_met(Evidence evidence)
     return evidence.shortfall == 0 && !evidence.is_too_close;
 }
 
-static bool are_too_few(Evidence evidence)
-{
-    return evidence.unproven.doubt != DOUBT_NONE;
-}
-
 /* Replaces the contents of `runs` by `count` consecutive replications, starting at `first`. */
 static void list_block(Descent *search, Setup *setup, uint32_t first, uint32_t count, GPtrArray *runs)
 {
@@ -389,7 +384,7 @@ static uint32_t further_count(const Descent *search, const GPtrArray *runs, doub
 static bool holds_against_rare_failures(Descent *search, Standing *standing, uint32_t attempt)
 {
     uint32_t least = has_failures(search) && standing->runs->len < FURTHER_RUNS_FAILURES ? FURTHER_RUNS_FAILURES : 0;
-    if (!least && !are_too_few(judge(search, standing, standing->runs)))
+    if (!least && !evidence_lacks_runs(judge(search, standing, standing->runs)))
         return true;
 
     uint32_t first = search->seeds[SEARCH_SEEDS - 1] + 1 + attempt * further_limit(search);
@@ -401,7 +396,7 @@ static bool holds_against_rare_failures(Descent *search, Standing *standing, uin
             break;
 
         count = further_count(search, runs, evidence.unproven.runs_needed);
-        bool enough = count == 0 || (runs->len >= least && !are_too_few(evidence));
+        bool enough = count == 0 || (runs->len >= least && !evidence_lacks_runs(evidence));
         if (enough && is_clearly_met(evidence)) {
             if (!sustains_load(search, standing, runs))
                 return false;
@@ -432,10 +427,7 @@ static void decide(const Descent *search, Standing *standing, bool meets)
         standing->verdict = VERDICT_OVERLOADED;
 
     const GPtrArray *runs = standing->further_runs->len ? standing->further_runs : standing->runs;
-    Evidence evidence = meets ? judge(search, standing, runs) : (Evidence){ 0 };
-    standing->too_few_runs = are_too_few(evidence);
-    standing->unproven = evidence.unproven;
-    standing->bound_goal = evidence.bound_goal;
+    standing->proof = meets ? judge(search, standing, runs) : (Evidence){ 0 };
 }
 
 static bool has_failed(const Descent *search, const Setup *setup)

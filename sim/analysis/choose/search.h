@@ -25,15 +25,12 @@ typedef struct {
     Contender *contender;
     bool decided;
     ChoiceVerdict verdict;
-    Setup *setup;       /* its best setting */
-    GPtrArray *runs;    /* array of MeasuredRun *: its last confirmation or search */
-    Samples *samples;   /* these runs as results; the caller sets and frees it */
-    double shortfall;   /* of these runs */
-    bool is_too_close;  /* a variant of the user misses only because its interval reaches beyond a goal */
-    bool too_few_runs;  /* it meets the goals, but a rare failure could turn this */
-    Judgement unproven; /* then as in Evidence */
-
-    const Expect *bound_goal; /* an upper limit that only a lower bound meets; else NULL */
+    Setup *setup;      /* its best setting */
+    GPtrArray *runs;   /* array of MeasuredRun *: its last confirmation or search */
+    Samples *samples;  /* these runs as results; the caller sets and frees it */
+    double shortfall;  /* of these runs */
+    bool is_too_close; /* a variant of the user misses only because its interval reaches beyond a goal */
+    Evidence proof;    /* the doubts about a standing that meets the goals */
 
     bool finalist;           /* set by the caller for a prospective winner, which gets further tests */
     GPtrArray *further_runs; /* array of MeasuredRun *: those in which it held against rare failures */

@@ -87,11 +87,12 @@ static void add_headline(GString *text, const Choice *choice)
     add_cost(text, choice);
 
     const Standing *best = choice->standings;
-    if (best->too_few_runs && is_interruption(best->unproven.expect->metric) && best->unproven.doubt == DOUBT_CHANCE) {
-        add_possible_interruption(text, best->unproven.verdict.judged.high);
-    } else if (best->too_few_runs || best->bound_goal) {
-        Judgement bound = { .expect = best->bound_goal, .doubt = DOUBT_BOUND };
-        g_autofree char *doubt = goal_unproven_text(best->bound_goal ? &bound : &best->unproven);
+    if (evidence_lacks_runs(best->proof) && is_interruption(best->proof.unproven.expect->metric) &&
+        best->proof.unproven.doubt == DOUBT_CHANCE) {
+        add_possible_interruption(text, best->proof.unproven.verdict.judged.high);
+    } else if (evidence_lacks_runs(best->proof) || best->proof.bound_goal) {
+        Judgement bound = { .expect = best->proof.bound_goal, .doubt = DOUBT_BOUND };
+        g_autofree char *doubt = goal_unproven_text(best->proof.bound_goal ? &bound : &best->proof.unproven);
         g_string_append_printf(text, "  %s", doubt);
     }
 }
@@ -147,7 +148,7 @@ static void add_heading(Table *table, const Choice *choice, const char *metric, 
 
 static const char *verdict_text(const Standing *standing)
 {
-    if (standing->too_few_runs || standing->bound_goal)
+    if (evidence_lacks_runs(standing->proof) || standing->proof.bound_goal)
         return "not proven";
     if (standing->is_too_close)
         return "too close";
@@ -228,10 +229,10 @@ static void add_table(Document *document, const Choice *choice)
 
 static void explain_verdict(Document *document, const Choice *choice, const Standing *standing)
 {
-    if (standing->too_few_runs)
+    if (evidence_lacks_runs(standing->proof))
         document_note(document, "",
                       "\"Not proven\" means that the runs met the goal, but are too few to rule out a rare miss.");
-    else if (standing->bound_goal)
+    else if (standing->proof.bound_goal)
         document_note(document, "", GOAL_BOUND_LEGEND);
     else if (standing->verdict == VERDICT_MEETS)
         document_note(document, "",
@@ -333,17 +334,10 @@ static void add_keys(JsonBuilder *json, const Ini *keys)
         for (guint k = 0; k < section->entries->len; k++) {
             const Entry *entry = &g_array_index(section->entries, Entry, k);
             g_autofree char *path = sections_path(section, entry);
-            json_builder_set_member_name(json, path);
-            json_builder_add_string_value(json, entry->value);
+            json_add(json, "%k %s", path, entry->value);
         }
     }
     json_add(json, "}");
-}
-
-static void add_member(JsonBuilder *json, const char *name, double value)
-{
-    json_builder_set_member_name(json, name);
-    json_add_number(json, value);
 }
 
 static const char *const means[] = { "delivery_ratio", CHOICE_LATENCY, CHOICE_UPLOAD };
@@ -355,30 +349,28 @@ static void add_standing(JsonBuilder *json, const Choice *choice, const Standing
     json_add(json, "{ family: %s, verdict: %s", standing->contender->name,
              standing->is_too_close ? "close" : verdicts[standing->verdict]);
     add_keys(json, standing->setup ? standing->setup->keys : NULL);
-    add_member(json, "cost", standing_mean(standing, choice->metric));
+    json_add(json, "cost: %f", standing_mean(standing, choice->metric));
     for (size_t i = 0; i < G_N_ELEMENTS(means); i++)
-        add_member(json, means[i], standing_mean(standing, means[i]));
+        json_add(json, "%k %f", means[i], standing_mean(standing, means[i]));
 
     json_add(json, "goals: {");
     for (guint i = 0; i < goals->len; i++) {
         const Expect *goal = goals->pdata[i];
-        add_member(json, goal->name, goal_value(choice, standing, i));
+        json_add(json, "%k %f", goal->name, goal_value(choice, standing, i));
     }
 
-    json_add(json, "}, further_runs: %d, too_few_runs:", standing->further_runs->len);
-    json_builder_add_boolean_value(json, standing->too_few_runs);
+    json_add(json, "}, further_runs: %d, too_few_runs: %b", standing->further_runs->len,
+             evidence_lacks_runs(standing->proof));
     if (scenario_has_sites(choice->question->base->scenarios[0])) {
-        add_member(json, CHOICE_SITE_UPLOAD, standing_mean(standing, CHOICE_SITE_UPLOAD));
-        add_member(json, CHOICE_SITE_DOWNLOAD, standing_mean(standing, CHOICE_SITE_DOWNLOAD));
+        json_add(json, "%k %f", CHOICE_SITE_UPLOAD, standing_mean(standing, CHOICE_SITE_UPLOAD));
+        json_add(json, "%k %f", CHOICE_SITE_DOWNLOAD, standing_mean(standing, CHOICE_SITE_DOWNLOAD));
     }
-    if (standing->unproven.runs_needed > 0)
-        add_member(json, "runs_needed", standing->unproven.runs_needed);
-    if (cell_flaw(standing_cell(standing, choice->metric), choice->metric, FOR_COST) != FLAW_NONE) {
-        json_add(json, "cost_is_bound:");
-        json_builder_add_boolean_value(json, true);
-    }
-    if (standing->bound_goal)
-        json_add(json, "goal_with_bound: %s", standing->bound_goal->name);
+    if (standing->proof.unproven.runs_needed > 0)
+        json_add(json, "runs_needed: %f", standing->proof.unproven.runs_needed);
+    if (cell_flaw(standing_cell(standing, choice->metric), choice->metric, FOR_COST) != FLAW_NONE)
+        json_add(json, "cost_is_bound: %b", true);
+    if (standing->proof.bound_goal)
+        json_add(json, "goal_with_bound: %s", standing->proof.bound_goal->name);
     json_add(json, "}");
 }
 
@@ -397,9 +389,9 @@ char *choice_json(const Choice *choice)
     JsonBuilder *json = json_builder_new();
     json_add(json, "{ best: %s, runs: %t, minimize: %s, limit: {",
              choice->meeting ? choice->standings->contender->name : NULL, (gint64)choice->runs, choice->metric);
-    add_member(json, "cost", choice_limit(choice, choice->metric));
+    json_add(json, "cost: %f", choice_limit(choice, choice->metric));
     for (size_t i = 0; i < G_N_ELEMENTS(means); i++)
-        add_member(json, means[i], choice_limit(choice, means[i]));
+        json_add(json, "%k %f", means[i], choice_limit(choice, means[i]));
     json_add(json, "beyond: %s }, families: [", choice->limit.beyond);
     for (guint i = 0; i < sorted->len; i++)
         add_standing(json, choice, &g_array_index(sorted, Standing, i));

@@ -120,7 +120,5 @@ bool effect_measure(Sensitivity *sensitivity, Runs *runs);
 Document *sensitivity_screen(const Sensitivity *sensitivity);
 char *sensitivity_json(const Sensitivity *sensitivity);
 
-bool sensitivity_is_time(const char *metric);
-
 /* Formats a value of a metric; "never" or "no value" for NaN.  Free the text. */
 char *sensitivity_value(const char *metric, Reading reading);

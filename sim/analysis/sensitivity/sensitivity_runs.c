@@ -256,7 +256,7 @@ static void trial_read(Runs *runs, RunRequest request, const Trial *trial, const
         g_assert(m < WATCHED_MOST);
         Reading reading = reading_of(runs, samples, row, runs->metrics[m]);
         bool is_awaited = !expects_nothing && !has_no_case(trial->result, runs->metrics[m]);
-        if (isnan(reading.value) && is_awaited && sensitivity_is_time(runs->metrics[m]))
+        if (isnan(reading.value) && is_awaited && measure_is_time(runs->metrics[m]))
             reading.value = INFINITY;
 
         if (request.number)

@@ -24,16 +24,10 @@ static const Effect *effect_at(const Sensitivity *sensitivity, guint i)
     return &g_array_index(sensitivity->found, Effect, i);
 }
 
-bool sensitivity_is_time(const char *metric)
-{
-    const char *unit = measure_scale(metric, 1).unit;
-    return strcmp(unit, "ms") == 0 || strcmp(unit, "s") == 0;
-}
-
 char *sensitivity_value(const char *metric, Reading reading)
 {
     if (isnan(reading.value))
-        return g_strdup(sensitivity_is_time(metric) ? "never" : "no" NO_BREAK "value");
+        return g_strdup(measure_is_time(metric) ? "never" : "no" NO_BREAK "value");
 
     Scale scale = measure_scale(metric, fabs(reading.value));
     g_auto(CellText) cell = value_cell(&(Estimate){ .value = reading.value, .cut = reading.is_bound }, scale, "");
@@ -145,7 +139,7 @@ static char *gap_text(const Sensitivity *sensitivity, const Gap *gap, uint32_t m
     if (gap->order == ORDER_ERASED)
         return g_strdup_printf("\"%s\" and \"%s\" no longer differ much", lower, higher);
 
-    bool is_time = sensitivity_is_time(sensitivity->metrics[0]);
+    bool is_time = measure_is_time(sensitivity->metrics[0]);
     if (moved == gap->higher)
         return g_strdup_printf("\"%s\" is now %s \"%s\"", higher, is_time ? "faster than" : "below", lower);
     return g_strdup_printf("\"%s\" is now %s \"%s\"", lower, is_time ? "slower than" : "above", higher);
@@ -330,14 +324,10 @@ static const char *const order_names[] = {
 
 static void add_reading(JsonBuilder *json, const char *name, Reading reading)
 {
-    json_builder_set_member_name(json, name);
-    json_add_number(json, reading.value);
-    if (!reading.is_bound)
-        return;
-
     g_autofree char *flag = g_strconcat(name, "_is_bound", NULL);
-    json_builder_set_member_name(json, flag);
-    json_builder_add_boolean_value(json, true);
+    json_add(json, "%k %f", name, reading.value);
+    if (reading.is_bound)
+        json_add(json, "%k %b", flag, true);
 }
 
 static void add_shift(JsonBuilder *json, const Plan *plan, const Shift *shift)
@@ -351,8 +341,7 @@ static void add_effect(JsonBuilder *json, const Sensitivity *sensitivity, const 
 {
     const Plan *plan = sensitivity->plan;
     const VariedScenario *varied = effect_varied(effect);
-    json_add(json, "{ key: %s, written:", effect->variation->key);
-    json_builder_add_boolean_value(json, varied->written);
+    json_add(json, "{ key: %s, written: %b", effect->variation->key, varied->written);
     json_add(json, "from: %s, to: %s, change: %s, metric: %s", varied->from, varied->to, effect->variation->how,
              sensitivity->metrics[effect->metric]);
     add_shift(json, plan, &g_array_index(effect->shifts, Shift, 0));
@@ -376,8 +365,7 @@ static void add_effect(JsonBuilder *json, const Sensitivity *sensitivity, const 
 
 static void add_keys(JsonBuilder *json, const char *name, const GPtrArray *keys)
 {
-    json_builder_set_member_name(json, name);
-    json_add(json, "[");
+    json_add(json, "%k [", name);
     for (guint i = 0; i < keys->len; i++)
         json_add(json, "%s", keys->pdata[i]);
     json_add(json, "]");
@@ -422,12 +410,9 @@ static void add_goals(JsonBuilder *json, const Sensitivity *sensitivity)
     json_add(json, "goals: [");
     for (guint i = 0; i < sensitivity->goals->len; i++) {
         const Judgement *judgement = &g_array_index(sensitivity->goals, Judgement, i);
-        json_add(json, "{ goal: %s, variant: %s, holds:", judgement->expect->name,
-                 sensitivity->plan->variants[judgement->verdict.row.variant]);
-        json_builder_add_boolean_value(json, judgement->verdict.holds);
-        json_add(json, "proven:");
-        json_builder_add_boolean_value(json, judgement->verdict.holds && judgement->is_proven);
-        json_add(json, "}");
+        json_add(json, "{ goal: %s, variant: %s, holds: %b", judgement->expect->name,
+                 sensitivity->plan->variants[judgement->verdict.row.variant], judgement->verdict.holds);
+        json_add(json, "proven: %b }", judgement->verdict.holds && judgement->is_proven);
     }
     json_add(json, "]");
 }
@@ -436,8 +421,7 @@ char *sensitivity_json(const Sensitivity *sensitivity)
 {
     const Point *point = &sensitivity->plan->points[sensitivity->point];
     JsonBuilder *json = json_builder_new();
-    json_add(json, "{ metric: %s, point:", sensitivity->metrics[0]);
-    json_builder_add_value(json, json_from_string(point->json, NULL));
+    json_add(json, "{ metric: %s, point: %j", sensitivity->metrics[0], point->json);
     json_add(json, "point_label: %s", point->label);
     add_findings(json, sensitivity);
     if (sensitivity->goals->len)

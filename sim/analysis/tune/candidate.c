@@ -8,6 +8,7 @@
 #include "report/judge/flaw.h"
 #include "report/judge/overload.h"
 #include "report/stored/absence.h"
+#include "report/stored/planned.h"
 #include "report/stored/row_facts.h"
 #include "report/stored/validity.h"
 #include "scenario/metrics.h"
@@ -18,21 +19,11 @@ enum { LEAST_RUNS = 6 };
 /* A setting is tested after every round, and one false rejection is final.  So rejection needs a higher confidence. */
 #define CONFIDENCE_TO_DROP 0.999
 
-bool tuning_find_row(const Tuning *tuning, const Candidate *setting, guint *variant, guint *point)
+static Estimate candidate_mean(const Tuning *tuning, const Candidate *setting, const char *metric)
 {
-    int v = samples_find(tuning->samples->variants, tuning->plan->variants[setting->variant]);
-    int p = samples_find(tuning->samples->points, tuning->plan->points[setting->point].json);
-    *variant = (guint)v;
-    *point = (guint)p;
-    return v >= 0 && p >= 0;
-}
-
-Estimate candidate_mean(const Tuning *tuning, const Candidate *setting, const char *metric)
-{
-    guint v, p;
-    if (!tuning_find_row(tuning, setting, &v, &p))
+    if (!setting->has_row)
         return (Estimate){ .value = NAN, .low = NAN, .high = NAN };
-    return samples_named(tuning->samples, v, p, metric);
+    return samples_named(tuning->samples, setting->row.variant, setting->row.point, metric);
 }
 
 /* The runs that decide about a setting: those of its confirmation, or else of its search. */
@@ -190,8 +181,8 @@ static void judge_cost(const Tuning *tuning, Candidate *setting)
     setting->cost = setting->mean_cost;
     setting->cost_is_bound = false;
 
-    guint v, p;
-    if (tuning->of_key || isnan(setting->cost.value) || !tuning_find_row(tuning, setting, &v, &p))
+    guint v = setting->row.variant, p = setting->row.point;
+    if (tuning->of_key || isnan(setting->cost.value))
         return;
 
     JudgedCell cell = cell_beside_goal(tuning->samples, v, p, tuning->metric);
@@ -216,10 +207,8 @@ static bool accepts_overload(const Plan *plan, const Candidate *setting)
 bool candidate_falls_behind(const Tuning *tuning, const Candidate *setting)
 {
     const char *metric = "overloaded_nodes";
-    RowId row;
     guint count = 0, overloaded = 0;
-    bool has_row = tuning_find_row(tuning, setting, &row.variant, &row.point);
-    const Sample *runs = has_row ? samples_of_named(tuning->samples, row, metric, &count) : NULL;
+    const Sample *runs = setting->has_row ? samples_of_named(tuning->samples, setting->row, metric, &count) : NULL;
 
     for (guint i = 0; i < count; i++)
         overloaded += runs[i].value > 0;
@@ -259,7 +248,7 @@ static void describe_goal(const Samples *samples, Candidate *setting, RowId row)
     bool lacks_end = setting->judgement.verdict.lacks_end;
     setting->value = lacks_end ? (Estimate){ .value = NAN, .low = NAN, .high = NAN } : verdict.observed;
     setting->value.cut = is_lower_bound(samples, row, setting->goal);
-    setting->in_time = verdict.is_of_share && !lacks_end ? verdict.judged : (Estimate){ 0 };
+    setting->in_all_runs = verdict;
 
     const char *metric = setting->goal->metric;
     if (metric_is_delivery_latency(measure_find(metric)))
@@ -271,6 +260,7 @@ void candidate_judge(const Tuner *tuner, Candidate *setting)
 {
     const Tuning *tuning = tuner->tuning;
     const Plan *plan = tuning->plan;
+    setting->has_row = plan_find_row(plan, setting->variant, setting->point, tuning->samples, &setting->row);
     judge_cost(tuning, setting);
     setting->state = CANDIDATE_WITHOUT_GOAL;
     setting->unprovable = false;
@@ -278,14 +268,13 @@ void candidate_judge(const Tuner *tuner, Candidate *setting)
     setting->is_exact = true;
     setting->cut_goal = NULL;
 
-    RowId row;
-    if (!tuning_find_row(tuning, setting, &row.variant, &row.point))
+    RowId row = setting->row;
+    if (!setting->has_row)
         return;
 
     g_autoptr(Samples) own = deciding_runs(tuning, setting, row);
     Evidence evidence = { own ? own : tuning->samples, row };
-    if (!samples_find_row(evidence.samples, plan->variants[setting->variant], plan->points[setting->point].json,
-                          &evidence.row))
+    if (!plan_find_row(plan, setting->variant, setting->point, evidence.samples, &evidence.row))
         return;
 
     for (guint i = 0; i < plan->expects->len && setting->state != CANDIDATE_MISSES; i++)

@@ -15,8 +15,6 @@ typedef struct {
 /* Sets the state, the cost and the values of a setting. */
 void candidate_judge(const Tuner *tuner, Candidate *setting);
 
-Estimate candidate_mean(const Tuning *tuning, const Candidate *setting, const char *metric);
-
 bool candidate_may_meet(const Candidate *setting);
 
 /* True if deliveries fall behind in most runs.  Such a setting is not even the last resort. */

@@ -30,6 +30,8 @@ typedef enum {
 
 typedef struct {
     uint32_t variant, point;
+    RowId row;    /* in Tuning.samples */
+    bool has_row; /* false if it has no finished run */
     CandidateState state;
     uint32_t runs;          /* its replications 0 to runs - 1 are judged, counted from first-replication */
     uint32_t unseen;        /* the replications from this one on confirm it; 0: it is not being confirmed */
@@ -41,7 +43,7 @@ typedef struct {
     bool cost_is_bound;     /* it has a flaw FOR_COST */
     const Expect *goal;     /* the goal that it misses; else one that is undecided; else its first; may be NULL */
     Estimate value;         /* its value for that goal, in all its runs */
-    Estimate in_time;       /* the share in time, if `goal` limits a percentile; else its count is 0 */
+    RowVerdict in_all_runs; /* for that goal; it has the share in time, if `goal` limits a percentile */
     Estimate cases;         /* the share of the cases that the metric of `goal` counts, if that is what decides;
                                  * else its count is 0 */
     Judgement judgement;    /* of `goal` or `cases`, in the runs that decide */
@@ -76,9 +78,6 @@ bool tuning_search(const Experiment *experiment, Plan *plan, const char *metric,
 /* Returns the swept key that is the cost, and its value in a setting.  They need `of_key` and `samples`. */
 const SweepKey *tuning_key(const Tuning *tuning);
 const SweepValue *tuning_key_value(const Tuning *tuning, const Candidate *setting);
-
-/* Finds the row of a setting in the results.  Returns false if it has no finished run. */
-bool tuning_find_row(const Tuning *tuning, const Candidate *setting, guint *variant, guint *point);
 
 /* True if a setting may meet the goals, but its cost is only a lower bound. */
 bool tuning_cost_is_open(const Candidate *setting);

@@ -32,14 +32,18 @@ static char *name_of(const Tuning *tuning, const Candidate *setting)
     return g_strconcat(named ? variant : "", named && *label ? " with " : "", point, NULL);
 }
 
+static bool has_share_in_time(const Candidate *setting)
+{
+    return setting->in_all_runs.is_of_share && setting->in_all_runs.judged.count &&
+           !setting->judgement.verdict.lacks_end;
+}
+
 /* Only shares and times have one; else "". */
 static const char *goal_unit(const Expect *goal)
 {
     if (measure_is_share(goal->metric))
         return "%";
-
-    const MetricName *metric = measure_find(goal->metric);
-    return metric && (!strcmp(metric->unit, "ms") || !strcmp(metric->unit, "s")) ? metric->unit : "";
+    return measure_find(goal->metric) && measure_is_time(goal->metric) ? measure_scale(goal->metric, 0).unit : "";
 }
 
 /* Returns a value of a goal exactly, because "99.95 %" must not become ">99.9 %". */
@@ -208,11 +212,7 @@ static char *with_unit(const char *words, const Expect *goal)
 /* Adds an estimate with the marks that `run` gives to this metric of the setting. */
 static void add_cell(Table *table, const Tuning *tuning, const Candidate *setting, const char *metric, CellText *cell)
 {
-    guint variant, point;
-    guint marks = 0;
-    if (tuning_find_row(tuning, setting, &variant, &point))
-        marks = cell_beside_goal(tuning->samples, variant, point, metric).marks;
-
+    guint marks = cell_beside_goal(tuning->samples, setting->row.variant, setting->row.point, metric).marks;
     cell->mark = summary_symbols(marks & MARKS_STARRED);
     table_add_value(table, cell, false);
     table_explain_symbols(table, marks);
@@ -228,10 +228,9 @@ static void add_value(Table *table, const Tuning *tuning, const Candidate *setti
     }
 
     const Expect *goal = setting->goal;
-    guint variant, point;
-    if (!goal->against && tuning_find_row(tuning, setting, &variant, &point) &&
-        cell_has_equal_runs(&(JudgedCell){ .estimate = value })) {
-        ExposedRatio ratio = { value, &validity_of(tuning->samples, variant, point)->exposure };
+    if (!goal->against && cell_has_equal_runs(&(JudgedCell){ .estimate = value })) {
+        ExposedRatio ratio = { value,
+                               &validity_of(tuning->samples, setting->row.variant, setting->row.point)->exposure };
         if (!delivery_needs_interval(goal->metric, ratio))
             value.low = value.high = value.value;
     }
@@ -244,10 +243,8 @@ static void add_value(Table *table, const Tuning *tuning, const Candidate *setti
 
 static const char *why_no_cost(const Tuning *tuning, const Candidate *setting)
 {
-    guint variant, point;
-    if (!tuning_find_row(tuning, setting, &variant, &point))
-        return "no run";
-    return cell_why_empty(tuning->samples, variant, point, tuning->metric);
+    RowId row = setting->row;
+    return setting->has_row ? cell_why_empty(tuning->samples, row.variant, row.point, tuning->metric) : "no run";
 }
 
 static Table *table_with_headings(const Tuning *tuning, Scale scale)
@@ -378,12 +375,12 @@ static void add_misses(Document *document, const Tuning *tuning)
 {
     const Candidate *last = NULL, *end = tuning->best ? tuning->best : tuning->settings + tuning->count;
     for (const Candidate *s = tuning->settings; s < end; s++)
-        if (s->in_time.count && s->state == CANDIDATE_MISSES && expectation_holds(s->goal, s->value.value))
+        if (has_share_in_time(s) && s->state == CANDIDATE_MISSES && expectation_holds(s->goal, s->value.value))
             last = s;
     if (!last)
         return;
 
-    g_autofree char *name = name_of(tuning, last), *share = goal_share_text(last->goal, last->in_time.value);
+    g_autofree char *name = name_of(tuning, last), *share = goal_share_text(last->goal, &last->in_all_runs);
     document_note(document, "", "A goal on a percentile counts a miss as never arriving; for %s, %s.", name, share);
 }
 
@@ -491,15 +488,9 @@ bool tuning_store(const Tuning *tuning, const char *directory, GError **error)
 
 /* ---- JSON ---- */
 
-static void add_estimate(JsonBuilder *json, const Estimate *estimate)
+static void add_estimate(JsonBuilder *json, const char *name, const Estimate *estimate)
 {
-    json_add(json, "{ mean:");
-    json_add_number(json, estimate->value);
-    json_add(json, "low:");
-    json_add_number(json, estimate->low);
-    json_add(json, "high:");
-    json_add_number(json, estimate->high);
-    json_add(json, "}");
+    json_add(json, "%k { mean: %f, low: %f, high: %f }", name, estimate->value, estimate->low, estimate->high);
 }
 
 static void add_setting(JsonBuilder *json, const Tuning *tuning, const Candidate *setting, bool details)
@@ -512,40 +503,28 @@ static void add_setting(JsonBuilder *json, const Tuning *tuning, const Candidate
         return;
     }
 
-    json_add(json, "{ variant: %s, point:", tuning->plan->variants[setting->variant]);
-    json_builder_add_value(json, json_from_string(tuning->plan->points[setting->point].json, NULL));
+    json_add(json, "{ variant: %s, point: %j", tuning->plan->variants[setting->variant],
+             tuning->plan->points[setting->point].json);
     if (details) {
-        json_add(json, "verdict: %s, runs: %d, confirming_runs: %d, cost:", states[setting->state], setting->runs,
+        json_add(json, "verdict: %s, runs: %d, confirming_runs: %d", states[setting->state], setting->runs,
                  setting->unseen ? setting->runs - setting->unseen : 0);
-        add_estimate(json, &setting->mean_cost);
+        add_estimate(json, "cost", &setting->mean_cost);
         if (setting->goal) {
-            json_add(json, "goal: %s, value:", setting->goal->name);
-            add_estimate(json, &setting->value);
+            json_add(json, "goal: %s", setting->goal->name);
+            add_estimate(json, "value", &setting->value);
         }
-        if (setting->in_time.count) {
-            json_add(json, "share_in_time:");
-            add_estimate(json, &setting->in_time);
-        }
-        if (setting->cases.count) {
-            json_add(json, "cases:");
-            add_estimate(json, &setting->cases);
-        }
-        if (setting->state == CANDIDATE_UNPROVEN) {
-            json_add(json, "runs_needed:");
-            json_add_number(json, rests_on_bound(setting) ? NAN : setting->judgement.runs_needed);
-        }
-        if (setting->few_crashes) {
-            json_add(json, "too_few_crashes:");
-            json_builder_add_boolean_value(json, true);
-        }
-        if (setting->cost_is_bound) {
-            json_add(json, "cost_is_bound:");
-            json_builder_add_boolean_value(json, true);
-        }
-        if (setting->overloaded) {
-            json_add(json, "overloaded:");
-            json_builder_add_boolean_value(json, true);
-        }
+        if (has_share_in_time(setting))
+            add_estimate(json, "share_in_time", &setting->in_all_runs.judged);
+        if (setting->cases.count)
+            add_estimate(json, "cases", &setting->cases);
+        if (setting->state == CANDIDATE_UNPROVEN)
+            json_add(json, "runs_needed: %f", rests_on_bound(setting) ? NAN : setting->judgement.runs_needed);
+        if (setting->few_crashes)
+            json_add(json, "too_few_crashes: %b", true);
+        if (setting->cost_is_bound)
+            json_add(json, "cost_is_bound: %b", true);
+        if (setting->overloaded)
+            json_add(json, "overloaded: %b", true);
     }
     json_add(json, "}");
 }
@@ -563,8 +542,7 @@ char *tuning_json(const Tuning *tuning)
     json_add(json, "settings: [");
     for (uint32_t i = 0; i < tuning->count; i++)
         add_setting(json, tuning, &tuning->settings[i], true);
-    json_add(json, "], proven:");
-    json_builder_add_boolean_value(json, tuning->best && tuning->best != tuning->unproven && !tuning_open_cost(tuning));
+    json_add(json, "], proven: %b", tuning->best && tuning->best != tuning->unproven && !tuning_open_cost(tuning));
     json_add(json, "}");
     return json_end(json);
 }

@@ -64,8 +64,7 @@ static void add_row(Table *rows, const GArray *columns, GapCause cause)
     }
 }
 
-/* Returns the first key of the protocol with this fact; NULL if there is none. */
-static const Param *key_with(const Scenario *scenario, KeyFactKind fact)
+const Param *why_protocol_key(const Scenario *scenario, KeyFactKind fact)
 {
     for (const Param *param = scenario->protocol.variant->params; param && param->type; param++)
         if (key_is(param, fact))
@@ -77,7 +76,7 @@ static const Param *key_with(const Scenario *scenario, KeyFactKind fact)
 static char *limit_of_protocol(const Scenario *scenario, const GapCounts *gaps)
 {
     if (protocol_has_trait(scenario, TRAIT_CATCHES_UP)) {
-        const Param *store = key_with(scenario, KEY_STORES);
+        const Param *store = why_protocol_key(scenario, KEY_STORES);
         if (!store || !gaps->open[GAP_NOT_STORED])
             return NULL;
 
@@ -91,8 +90,8 @@ static char *limit_of_protocol(const Scenario *scenario, const GapCounts *gaps)
         return NULL;
 
     static const char finding[] = "a restarted node does not ask for older publications.";
-    KeyFactKind fact = key_with(scenario, KEY_CATCHES_UP) ? KEY_CATCHES_UP : KEY_RECOVERS;
-    const Param *key = key_with(scenario, fact);
+    KeyFactKind fact = why_protocol_key(scenario, KEY_CATCHES_UP) ? KEY_CATCHES_UP : KEY_RECOVERS;
+    const Param *key = why_protocol_key(scenario, fact);
     return key ? g_strdup_printf("%s With the protocol's %s = %s, it does.", finding, key->name,
                                  key_fact_value(key, fact))
                : g_strdup(finding);
@@ -158,9 +157,7 @@ void gap_table_add(Document *document, const MissTable *table, const WhyQuestion
 void gap_counts_json(JsonBuilder *json, const GapCounts *gaps)
 {
     json_add(json, "missed_while_down: %t, never_received: {", (gint64)gaps->all);
-    for (GapCause cause = 0; cause < GAP_CAUSES; cause++) {
-        json_builder_set_member_name(json, causes[cause].name);
-        json_builder_add_int_value(json, (gint64)gaps->open[cause]);
-    }
+    for (GapCause cause = 0; cause < GAP_CAUSES; cause++)
+        json_add(json, "%k %t", causes[cause].name, (gint64)gaps->open[cause]);
     json_add(json, "}");
 }

@@ -392,26 +392,17 @@ guint remedy_longer_stores(const Scenario *scenario, const MissColumn *column, R
     return count;
 }
 
-/* Returns the first key of the protocol with this fact, or NULL. */
-static const Param *key_with(const Subject *protocol, KeyFactKind fact)
-{
-    for (const Param *param = protocol->part->variant->params; param && param->type; param++)
-        if (key_is(param, fact))
-            return param;
-    return NULL;
-}
-
 guint remedy_end_of_stream(const Scenario *scenario, const MissColumn *column, RemedyCandidate pair[2])
 {
     static const KeyFactKind needed[] = { KEY_REPAIRS, KEY_RECOVERS_LAST };
     Subject protocol = subject_unnamed(scenario, "protocol");
-    const Param *recovers = key_with(&protocol, KEY_RECOVERS);
+    const Param *recovers = why_protocol_key(scenario, KEY_RECOVERS);
     if (miss_column_main_kind(column) != MISS_LOST || !recovers || !is_set(&protocol, recovers->name))
         return 0;
 
     guint count = 0;
     for (size_t i = 0; i < G_N_ELEMENTS(needed); i++) {
-        const Param *param = key_with(&protocol, needed[i]);
+        const Param *param = why_protocol_key(scenario, needed[i]);
         if (!param)
             return 0;
 

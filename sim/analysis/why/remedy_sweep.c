@@ -4,18 +4,18 @@
 
 #include "analysis/why/remedies.h"
 #include "report/stored/headline.h"
+#include "report/stored/planned.h"
 #include "scenario/layers.h"
 
 /* Returns NaN if the results lack this row. */
 static double stored_missed(const Samples *samples, const MissTable *table, uint32_t variant, uint32_t point)
 {
-    int v = samples_find(samples->variants, table->plan->variants[variant]);
-    int p = samples_find(samples->points, table->plan->points[point].json);
-    if (v < 0 || p < 0)
+    RowId row;
+    if (!plan_find_row(table->plan, variant, point, samples, &row))
         return NAN;
 
-    double ratio = table->has_window ? samples_named(samples, (guint)v, (guint)p, HEADLINE_SINCE).value : NAN;
-    return 1 - (isnan(ratio) ? samples_named(samples, (guint)v, (guint)p, "delivery_ratio").value : ratio);
+    double ratio = table->has_window ? samples_named(samples, row.variant, row.point, HEADLINE_SINCE).value : NAN;
+    return 1 - (isnan(ratio) ? samples_named(samples, row.variant, row.point, "delivery_ratio").value : ratio);
 }
 
 static bool differs_only_in(const Plan *plan, const Point *point, const Point *other, uint32_t axis)

@@ -3,10 +3,12 @@
 
 #include <math.h>
 
+#include "analysis/replay.h"
 #include "core/metric_text.h"
 #include "experiment/workers/budget.h"
 #include "registry.h"
 #include "report/stored/account.h"
+#include "report/stored/planned.h"
 #include "report/stored/work.h"
 #include "report/summary/messaging.h"
 
@@ -43,15 +45,15 @@ static double stored_value(const Samples *samples, const ShortfallRow *row, cons
 static bool find_worst_point(const Shortfall *shortfall, uint32_t variant, ShortfallRow *worst)
 {
     const Plan *plan = shortfall->plan;
-    int stored_variant = samples_find(shortfall->samples->variants, plan->variants[variant]);
     double lowest = INFINITY;
 
-    for (uint32_t point = 0; stored_variant >= 0 && point < plan->point_count; point++) {
-        int stored_point = samples_find(shortfall->samples->points, plan->points[point].json);
-        if (stored_point < 0 || (shortfall->point != POINT_ALL && point != shortfall->point))
+    for (uint32_t point = 0; point < plan->point_count; point++) {
+        RowId stored;
+        if (!plan_find_row(plan, variant, point, shortfall->samples, &stored) ||
+            (shortfall->point != POINT_ALL && point != shortfall->point))
             continue;
 
-        ShortfallRow row = { variant, point, (guint)stored_variant, .stored_point = (guint)stored_point };
+        ShortfallRow row = { variant, point, stored.variant, .stored_point = stored.point };
         double items = shortfall_count(shortfall, &row, ACCOUNT_PLANNED, NULL) +
                        shortfall_count(shortfall, &row, ACCOUNT_EXTRA, NULL);
         double share = items > 0 ? shortfall_count(shortfall, &row, ACCOUNT_COMPLETED, NULL) / items : NAN;
@@ -211,11 +213,6 @@ static Edited *scenario_without(const Plan *plan, const ShortfallRow *row, const
     return plan_edit(plan, row->variant, row->point, &g_array_index(edits, Edit, 0), edits->len);
 }
 
-static RunResult *metrics_run(const Trial *trial, GError **error)
-{
-    return why_result_trim(world_run(trial->scenario, trial->seed, &trial->recording, error));
-}
-
 static void results_take(const ShortfallRow *row, const Trial *list, guint runs, ShortfallTrial *trial)
 {
     for (guint r = 0; r < runs && !trial->problem; r++)
@@ -258,7 +255,7 @@ static bool trial_run(Runner *runner, const ShortfallRow *row, ShortfallTrial *t
     g_autofree Trial *list = g_new(Trial, runs);
     for (guint r = 0; r < runs; r++) {
         uint64_t seed = random_replication_seed(plan->seed, g_array_index(row->replications, uint32_t, r));
-        list[r] = (Trial){ edited->scenario, seed, .recording.budget = limit, .work = metrics_run };
+        list[r] = (Trial){ edited->scenario, seed, .recording.budget = limit, .work = replay_metrics };
     }
 
     bool done = trials_run(runner->trials, list, runs, error);

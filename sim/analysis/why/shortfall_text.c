@@ -243,10 +243,8 @@ static void counts_json(JsonBuilder *json, const Shortfall *shortfall, const Sho
     json_add(json, "{");
     for (guint i = 0; i < counts->len; i++) {
         double count = shortfall_count(shortfall, row, counts->pdata[i], sender);
-        if (count > 0) {
-            json_builder_set_member_name(json, counts->pdata[i]);
-            json_add_number(json, count);
-        }
+        if (count > 0)
+            json_add(json, "%k %f", counts->pdata[i], count);
     }
     json_add(json, "}");
 }
@@ -260,17 +258,15 @@ static void trial_json(JsonBuilder *json, const ShortfallRow *row, const Shortfa
     }
 
     json_add(json, "], completed_ratio: {");
-    for (guint s = 0; s < row->senders->len; s++) {
-        json_builder_set_member_name(json, row->senders->pdata[s]);
-        json_add_number(json, trial->problem ? NAN : trial->completed[s]);
-    }
+    for (guint s = 0; s < row->senders->len; s++)
+        json_add(json, "%k %f", row->senders->pdata[s], trial->problem ? NAN : trial->completed[s]);
     json_add(json, "}, problem: %s }", trial->problem);
 }
 
 static void row_json(JsonBuilder *json, const Shortfall *shortfall, const ShortfallRow *row)
 {
-    json_add(json, "{ variant: %s, point:", shortfall->plan->variants[row->variant]);
-    json_builder_add_value(json, json_from_string(shortfall->plan->points[row->point].json, NULL));
+    json_add(json, "{ variant: %s, point: %j", shortfall->plan->variants[row->variant],
+             shortfall->plan->points[row->point].json);
 
     json_add(json, "runs: %d, senders: [", row->runs);
     for (guint s = 0; s < row->senders->len; s++) {

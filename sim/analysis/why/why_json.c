@@ -112,16 +112,14 @@ static void add_suspects(JsonBuilder *json, const Why *why)
     json_add(json, "disturbances: [");
     for (guint i = 0; i < why->suspects->len; i++) {
         const Suspect *suspect = why_suspect(why, order[i]);
-        json_add(json, "{ name: %s, cause: %s, missed: %t, indirect: %t, matters:", suspect->name,
-                 name_of_cause(suspect->cause, suspect), (gint64)suspect->missed, (gint64)suspect->indirect);
-        json_builder_add_boolean_value(json, (suspect->matters && !suspect->masked) || suspect->delays);
+        json_add(json, "{ name: %s, cause: %s, missed: %t, indirect: %t, matters: %b", suspect->name,
+                 name_of_cause(suspect->cause, suspect), (gint64)suspect->missed, (gint64)suspect->indirect,
+                 (suspect->matters && !suspect->masked) || suspect->delays);
         json_add(json, "late: %t", (gint64)suspect->late);
         add_count(json, "without", suspect->without, suspect_is_measured(suspect));
         add_count(json, "alone", suspect->alone, suspect_is_measured(suspect));
-        if (why_is_joint_cause(why, suspect)) {
-            json_add(json, "joint:");
-            json_builder_add_boolean_value(json, true);
-        }
+        if (why_is_joint_cause(why, suspect))
+            json_add(json, "joint: %b", true);
         json_add(json, "}");
     }
 
@@ -212,8 +210,7 @@ static void add_story(JsonBuilder *json, const Why *why, const Story *story)
 char *why_json(const Why *why, const WhyRun *run, const MissTable *table)
 {
     JsonBuilder *json = json_builder_new();
-    json_add(json, "{ variant: %s, point:", run->plan->variants[run->variant]);
-    json_builder_add_value(json, json_from_string(run->plan->points[run->point].json, NULL));
+    json_add(json, "{ variant: %s, point: %j", run->plan->variants[run->variant], run->plan->points[run->point].json);
     json_add(json, "replication: %d, expected: %t, missed: %t", run->replication, (gint64)why->expected,
              (gint64)why->missed);
     add_causes(json, why);

@@ -361,10 +361,8 @@ static void node_json(JsonBuilder *json, const Why *why, const char *member, Nod
 static void parts_json(JsonBuilder *json, const double *parts)
 {
     json_add(json, "parts: {");
-    for (TimePart part = 0; part < TIME_PARTS; part++) {
-        json_builder_set_member_name(json, time_part_name(part));
-        json_add_number(json, parts[part] / SIM_MS);
-    }
+    for (TimePart part = 0; part < TIME_PARTS; part++)
+        json_add(json, "%k %f", time_part_name(part), parts[part] / SIM_MS);
     json_add(json, "}");
 }
 
@@ -398,10 +396,8 @@ void why_late_json(JsonBuilder *json, const Why *why)
         suspect_json_begin(json, why, cause);
         if (cause->sort == LATE_SETTING)
             json_add(json, "changed_to: %s", cause->edit.value);
-        json_add(json, "part: %s, without_ms: %f, joint:", time_part_name(cause->part),
-                 cause->without.latency / SIM_MS);
-        json_builder_add_boolean_value(json, cause->joint);
-        json_add(json, "}");
+        json_add(json, "part: %s, without_ms: %f, joint: %b }", time_part_name(cause->part),
+                 cause->without.latency / SIM_MS, cause->joint);
     }
 
     json_add(json, "], not_tried: %d, rejected: [", late->too_large);
@@ -431,8 +427,7 @@ static void hop_json(JsonBuilder *json, const Why *why, const StoryHop *hop)
     parts_json(json, parts);
     node_json(json, why, "waited_at", longest == TIME_TRAVELLING ? NODE_NONE : hop->at[longest]);
 
-    json_add(json, "requested:");
-    json_builder_add_boolean_value(json, hop->request != NULL);
+    json_add(json, "requested: %b", hop->request != NULL);
     if (hop->request && *hop->request)
         json_add(json, "request: %s", hop->request);
     json_add(json, "}");

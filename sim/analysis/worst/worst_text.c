@@ -288,20 +288,12 @@ static void add_variant(JsonBuilder *json, const WorstAnswer *answer, uint32_t v
         json_add(json, "]");
     }
 
-    json_add(json, "delivery_ratio:");
-    json_add_number(json, worst->ratio);
-    json_add(json, "random:");
-    json_add_number(json, worst->random);
-    json_add(json, "confirmed:");
-    json_add_number(json, worst->confirmed);
-    json_add(json, "confirmed_random:");
-    json_add_number(json, worst->confirmed_random);
-    json_add(json, "new_seeds: %d, weak_spot:", worst->seeds);
-    json_builder_add_boolean_value(json, worst->weak_spot);
+    json_add(json, "delivery_ratio: %f, random: %f", worst->ratio, worst->random);
+    json_add(json, "confirmed: %f, confirmed_random: %f", worst->confirmed, worst->confirmed_random);
+    json_add(json, "new_seeds: %d, weak_spot: %b", worst->seeds, worst->weak_spot);
 
-    json_add(json, "without: %f, runs: %d, random_runs: %d, section: %s, tried_all:", worst->plain, worst->runs,
-             worst->random_runs, worst->section);
-    json_builder_add_boolean_value(json, worst->complete);
+    json_add(json, "without: %f, runs: %d, random_runs: %d, section: %s, tried_all: %b", worst->plain, worst->runs,
+             worst->random_runs, worst->section, worst->complete);
     json_add(json, "too_large: %d", worst->too_large);
 
     if (worst->domains) {
@@ -319,8 +311,7 @@ char *worst_json(const WorstAnswer *answer)
     json_add(json, "{ variants: [");
     for (uint32_t v = 0; v < answer->plan->variant_count; v++)
         add_variant(json, answer, v);
-    json_add(json, "], replication: %d, point:", answer->replication);
-    json_builder_add_value(json, json_from_string(answer->plan->points[answer->point].json, NULL));
+    json_add(json, "], replication: %d, point: %j", answer->replication, answer->plan->points[answer->point].json);
     json_add(json, "}");
     return json_end(json);
 }

@@ -31,9 +31,8 @@ char *axis_misses_noun(const char *metric)
 
 bool axis_show_missed(PlotAxis *axis, const char *metric, const GArray *shares)
 {
-    const MetricName *known = measure_find(metric);
     const AxisWish *wish = &axis->wish;
-    if (!axis->is_share || !known || known->better != BETTER_HIGHER)
+    if (!axis->is_share || measure_better(metric) != BETTER_HIGHER)
         return false;
     if (!wish->of_misses && (wish->label || wish->range_key || wish->scale))
         return false;

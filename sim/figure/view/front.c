@@ -50,8 +50,7 @@ static const FrontPoint *point_at(const Front *front, guint i)
 
 static double sign_of(const char *metric)
 {
-    const MetricName *known = measure_find(metric);
-    return known && known->better == BETTER_HIGHER ? -1 : 1;
+    return measure_better(metric) == BETTER_HIGHER ? -1 : 1;
 }
 
 /* -1 if `a` is better than `b`, 1 if it is worse, and 0 if they are equal. */

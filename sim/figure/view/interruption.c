@@ -47,7 +47,7 @@ void plot_choice_interruption(GPtrArray *requests, Samples *samples, bool is_lis
     PlotAsk *ask = plot_choice_add(requests, "interruption", plot_interruption, HEADLINE_INTERRUPTION, "time");
     ask->width = PLOT_TWO_COLUMNS;
     ask->optional = true;
-    ask->unlisted = !is_listed || plot_metric_extent(samples, HEADLINE_INTERRUPTION).most == 0;
+    ask->unlisted = !is_listed || samples_range(samples, HEADLINE_INTERRUPTION).max == 0;
 }
 
 /* Sets samples->error if it returns false. */

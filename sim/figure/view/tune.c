@@ -41,12 +41,10 @@ static PlotCell best_cell(const Samples *samples, const char *metric, double cos
 {
     g_autofree char *variant_name = database_meta(samples->db, "tune_variant");
     g_autofree char *point_name = database_meta(samples->db, "tune_point");
-    int variant = variant_name ? samples_find(samples->variants, variant_name) : -1;
-    int point = point_name ? samples_find(samples->points, point_name) : -1;
-
-    if (variant < 0 || point < 0)
+    RowId row;
+    if (!point_name || !samples_find_row(samples, variant_name, point_name, &row))
         return cell_with_nearest_cost(samples, metric, cost);
-    return (PlotCell){ .variant = (guint)variant, .point = (guint)point };
+    return (PlotCell){ .variant = row.variant, .point = row.point };
 }
 
 static PlotSheet *plot_tune(Samples *samples, const PlotAsk *ask)

@@ -35,14 +35,6 @@ void doubts_add(Doubts *doubts, const char *what, const char *line)
     doubts->lacks_runs = true;
 }
 
-static bool goal_has_bound(const Samples *samples, RowId row)
-{
-    for (const char **metric = samples->goal_metrics; *metric; metric++)
-        if (samples_named(samples, row.variant, row.point, *metric).cut)
-            return true;
-    return false;
-}
-
 static void add_verdicts(Doubts *doubts, const Study *study, const Series *series)
 {
     g_autofree bool *is_open = g_new0(bool, series->rows->len);
@@ -52,7 +44,7 @@ static void add_verdicts(Doubts *doubts, const Study *study, const Series *serie
         is_open[i] = !goal_row(study->samples, row)->is_proven;
         has_any |= is_open[i];
         if (is_open[i])
-            *(goal_has_bound(study->samples, row) ? &doubts->has_bound : &doubts->lacks_runs) = true;
+            *(goal_row(study->samples, row)->rests_on_bound ? &doubts->has_bound : &doubts->lacks_runs) = true;
     }
     if (!has_any)
         return;

@@ -9,46 +9,11 @@
 #include "report/exposure/limits.h"
 #include "report/exposure/drawn_values.h"
 
-/* ---- metrics of the runs ---- */
-
-static Sample total_of(const GArray *values)
-{
-    Sample total = { 0 };
-    for (guint i = 0; i < values->len; i++) {
-        const Sample *run = &g_array_index(values, Sample, i);
-        total.value += isnan(run->value) ? 0 : run->value;
-        total.denominator += fmax(run->denominator, 0);
-    }
-    return total;
-}
-
-Sample runs_total(const RunSet *runs, const char *metric)
-{
-    g_autoptr(GArray) values = runs->values_of(runs->data, metric);
-    return total_of(values);
-}
-
-double runs_mean(const RunSet *runs, const char *metric)
-{
-    g_autoptr(GArray) values = runs->values_of(runs->data, metric);
-    return values->len ? total_of(values).value / values->len : NAN;
-}
-
-double runs_max(const RunSet *runs, const char *metric)
-{
-    g_autoptr(GArray) values = runs->values_of(runs->data, metric);
-    double max = NAN;
-    for (guint i = 0; i < values->len; i++)
-        max = fmax(max, g_array_index(values, Sample, i).value);
-    return max;
-}
-
 /* Returns the total of `base` for the same workload, group or set as `metric`, or else for the whole run. */
-static Sample total_of_part(const RunSet *runs, const char *base, const char *metric)
+static SampleSums total_of_part(const RunSet *runs, const char *base, const char *metric)
 {
-    g_autofree char *name = g_strconcat(base, strchr(metric, '['), NULL);
-    g_autoptr(GArray) values = runs->values_of(runs->data, name);
-    return values->len ? total_of(values) : runs_total(runs, base);
+    SampleSums of_part = runs_total(runs, measure_of_same_part(base, metric));
+    return of_part.count ? of_part : runs_total(runs, base);
 }
 
 /* ---- lasting damage ---- */
@@ -130,8 +95,8 @@ static bool source_shares_risk(const RunSet *runs, Forwarding forwarding)
 /* Returns the deliveries missed per run, without those that a receiver's own crash has cost. */
 static double missed_while_up(const RunSet *runs)
 {
-    double due = runs_mean(runs, "deliveries") / runs_mean(runs, "delivery_ratio");
-    double missed = due * (1 - runs_mean(runs, "delivery_ratio_stayed"));
+    double due = runs_total(runs, "deliveries").mean / runs_total(runs, "delivery_ratio").mean;
+    double missed = due * (1 - runs_total(runs, "delivery_ratio_stayed").mean);
     return isfinite(missed) ? missed : 0;
 }
 
@@ -202,7 +167,7 @@ static bool only_forwards(const RunSet *runs, const Section *protocol)
 /* In a mesh, the order of arrivals decides which duplicates are sent.  They matter after a delay or a short outage. */
 static bool duplicates_may_matter(const RunSet *runs, const Section *failure)
 {
-    double round_trip = 2 * runs_max(runs, "latency_max_ms") * SIM_MS;
+    double round_trip = 2 * runs_total(runs, "latency_max_ms").max * SIM_MS;
     bool is_short = value_constant(written_value(failure, "recover-after")) <= round_trip;
     return !overlay_is_one_tree(runs->setting) && (is_short || kind_always_has(written_kind(failure), TRAIT_DELAYS));
 }

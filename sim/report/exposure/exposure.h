@@ -24,8 +24,8 @@ typedef struct {
     bool is_deterministic;  /* all runs have this fact in the table `run_facts` */
     bool has_drawn_victims; /* a run has recorded this */
 
-    /* Returns a new array of Sample, with the runs that have a value of the metric. */
-    GArray *(*values_of)(const void *data, const char *metric);
+    /* Adds up the runs that have a value of the metric. */
+    SampleSums (*sums_of)(const void *data, const char *metric);
     const void *data;
 } RunSet;
 
@@ -37,15 +37,13 @@ Exposure exposure_of_metric(Exposure exposure, const RunSet *runs, const char *m
 
 /* ---- metrics of the runs ---- */
 
-/* The sums of the values and of the denominators. */
-Sample runs_total(const RunSet *runs, const char *metric);
-
-/* These two return NaN if no run has a value. */
-double runs_mean(const RunSet *runs, const char *metric);
-double runs_max(const RunSet *runs, const char *metric);
+static inline SampleSums runs_total(const RunSet *runs, const char *metric)
+{
+    return runs->sums_of(runs->data, metric);
+}
 
 /* A protocol with control messages has a state, which one loss can change for long. */
 static inline bool runs_send_control(const RunSet *runs)
 {
-    return runs_max(runs, "control_messages") > 0;
+    return runs_total(runs, "control_messages").max > 0;
 }

@@ -30,18 +30,19 @@ bool deadline_is_far(const RunSet *runs)
         return true;
 
     /* The latency leaves out the deliveries that have missed the deadline, and no metric counts them. */
-    double run_length = runs_mean(runs, "load_mean") / runs_mean(runs, "messages_per_node_s") * SIM_S;
+    double run_length = runs_total(runs, "load_mean").mean / runs_total(runs, "messages_per_node_s").mean * SIM_S;
     bool may_have_expired =
-        deadline < run_length && runs_mean(runs, "delivery_ratio") < 1 && first_copies_per_delivery(runs) > 1;
-    return !may_have_expired && deadline >= SAFETY_FACTOR * runs_max(runs, "latency_max_ms") * SIM_MS;
+        deadline < run_length && runs_total(runs, "delivery_ratio").mean < 1 && first_copies_per_delivery(runs) > 1;
+    return !may_have_expired && deadline >= SAFETY_FACTOR * runs_total(runs, "latency_max_ms").max * SIM_MS;
 }
 
 /* A mean or a percentile can rise to the time of the slowest delivery or call, if a failure hits more of them. */
 bool time_limit_is_far(const RunSet *runs, const char *metric, double limit)
 {
-    double slowest = runs_max(runs, metric);
+    double slowest = runs_total(runs, metric).max;
     if (g_str_equal(measure_find(metric)->unit, "ms"))
-        slowest = fmax(slowest, fmax(runs_max(runs, "latency_max_ms"), runs_max(runs, "completion_p99_ms")));
+        slowest =
+            fmax(slowest, fmax(runs_total(runs, "latency_max_ms").max, runs_total(runs, "completion_p99_ms").max));
     return limit >= SAFETY_FACTOR * slowest;
 }
 
@@ -53,8 +54,8 @@ bool end_is_far(const RunSet *runs)
     /* With drain = auto, a run waits for its deliveries. */
     const Section *scenario = settings_section(runs->setting, "scenario");
     double drain = value_constant(written_or_default(scenario, "drain"));
-    bool is_far = drain >= SAFETY_FACTOR * runs_max(runs, "latency_max_ms") * SIM_MS;
-    return has_value(scenario, "drain", "auto") || (is_far && runs_mean(runs, "delivery_ratio") == 1);
+    bool is_far = drain >= SAFETY_FACTOR * runs_total(runs, "latency_max_ms").max * SIM_MS;
+    return has_value(scenario, "drain", "auto") || (is_far && runs_total(runs, "delivery_ratio").mean == 1);
 }
 
 /* ---- calls and messages ---- */
@@ -96,8 +97,8 @@ static double shortest_timeout(const Ini *setting, bool with_repetitions)
 
 static bool completes_within(const RunSet *runs, const char *percentile, double timeout)
 {
-    return !ini_has_kind(runs->setting, "workload") && runs_max(runs, "completion_growing") == 0 &&
-           SAFETY_FACTOR * runs_max(runs, percentile) * SIM_MS <= timeout;
+    return !ini_has_kind(runs->setting, "workload") && runs_total(runs, "completion_growing").max == 0 &&
+           SAFETY_FACTOR * runs_total(runs, percentile).max * SIM_MS <= timeout;
 }
 
 bool timeouts_are_far(const RunSet *runs)
@@ -107,7 +108,7 @@ bool timeouts_are_far(const RunSet *runs)
 
 bool servers_are_idle(const RunSet *runs)
 {
-    return runs_max(runs, "rpc_waited_share") <= FEW_CALLS_WAIT &&
+    return runs_total(runs, "rpc_waited_share").max <= FEW_CALLS_WAIT &&
            completes_within(runs, "completion_p50_ms", shortest_timeout(runs->setting, false));
 }
 
@@ -121,38 +122,38 @@ bool queues_have_room(const RunSet *runs)
 
 static double hops(const RunSet *runs)
 {
-    return runs_max(runs, "hops_max");
+    return runs_total(runs, "hops_max").max;
 }
 
 static double stored_publications(const RunSet *runs)
 {
-    return runs_max(runs, "publications") * fmax(first_copies_per_delivery(runs), 1);
+    return runs_total(runs, "publications").max * fmax(first_copies_per_delivery(runs), 1);
 }
 
 static double bytes_of_node(const RunSet *runs)
 {
-    return runs_max(runs, "load_bytes_max");
+    return runs_total(runs, "load_bytes_max").max;
 }
 
 static double all_bytes(const RunSet *runs)
 {
-    return runs_max(runs, "bytes");
+    return runs_total(runs, "bytes").max;
 }
 
 static double all_messages(const RunSet *runs)
 {
-    return runs_max(runs, "messages");
+    return runs_total(runs, "messages").max;
 }
 
 static double send_queue(const RunSet *runs)
 {
-    return runs_max(runs, "queue_longest") + 1;
+    return runs_total(runs, "queue_longest").max + 1;
 }
 
 /* At this bandwidth, all bytes that a node sends in a run take a tenth of the median latency. */
 static double noticeable_bandwidth(const RunSet *runs)
 {
-    return 8 * bytes_of_node(runs) / (0.1 * runs_mean(runs, "latency_p50_ms") / 1e3);
+    return 8 * bytes_of_node(runs) / (0.1 * runs_total(runs, "latency_p50_ms").mean / 1e3);
 }
 
 /* A limit without a row is always a hazard. */
@@ -188,7 +189,7 @@ bool limit_is_far(const RunSet *runs, const Section *section, const Param *param
             continue;
 
         double demand = limits[i].demand(runs);
-        bool has_overflowed = runs_max(runs, "dropped_queue_full") > 0;
+        bool has_overflowed = runs_total(runs, "dropped_queue_full").max > 0;
         return demand > 0 && value_constant(text) >= SAFETY_FACTOR * demand && !has_overflowed;
     }
     return false;

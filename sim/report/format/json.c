@@ -4,6 +4,12 @@
 #include <math.h>
 #include <string.h>
 
+static void add_number(JsonBuilder *json, double value)
+{
+    if (isfinite(value)) json_builder_add_double_value(json, value);
+    else json_builder_add_null_value(json);
+}
+
 void json_add(JsonBuilder *json, const char *format, ...)
 {
     va_list values;
@@ -15,7 +21,11 @@ void json_add(JsonBuilder *json, const char *format, ...)
         else if (*c == ']') json_builder_end_array(json);
         else if (g_str_has_prefix(c, "%d")) json_builder_add_int_value(json, va_arg(values, int));
         else if (g_str_has_prefix(c, "%t")) json_builder_add_int_value(json, va_arg(values, gint64));
-        else if (g_str_has_prefix(c, "%f")) json_builder_add_double_value(json, va_arg(values, double));
+        else if (g_str_has_prefix(c, "%f")) add_number(json, va_arg(values, double));
+        else if (g_str_has_prefix(c, "%b")) json_builder_add_boolean_value(json, va_arg(values, int));
+        else if (g_str_has_prefix(c, "%k")) json_builder_set_member_name(json, va_arg(values, const char *));
+        else if (g_str_has_prefix(c, "%j"))
+            json_builder_add_value(json, json_from_string(va_arg(values, const char *), NULL));
         else if (g_str_has_prefix(c, "%s")) json_builder_add_string_value(json, va_arg(values, const char *));
         else if (!g_ascii_isalpha(*c)) continue;
         else {
@@ -26,12 +36,6 @@ void json_add(JsonBuilder *json, const char *format, ...)
         if (*c == '%') c++;
     }
     va_end(values);
-}
-
-void json_add_number(JsonBuilder *json, double value)
-{
-    if (isfinite(value)) json_builder_add_double_value(json, value);
-    else json_builder_add_null_value(json);
 }
 
 char *json_end(JsonBuilder *json)

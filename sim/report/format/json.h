@@ -4,12 +4,10 @@
 #include <json-glib/json-glib.h>
 
 /* Adds JSON to the builder.  For example, json_add(json, "{ name: %s, at: [%d, %d]", name, x, y) opens an object and
- * adds two members.  The placeholders are %d (int or guint), %t (gint64), %f (double) and %s (const char *; NULL
- * becomes null).  Spaces and commas are ignored. */
+ * adds two members.  The placeholders are %b (bool), %d (int or guint), %t (gint64), %f (double; null unless it is
+ * finite), %s (const char *; NULL becomes null), %j (a text that is JSON already) and %k (the name of a member).  Spaces
+ * and commas are ignored. */
 void json_add(JsonBuilder *json, const char *format, ...);
-
-/* Adds a number; null if it is NaN or infinite. */
-void json_add_number(JsonBuilder *json, double value);
 
 /* Frees `json` and returns its text.  Free the text. */
 char *json_end(JsonBuilder *json);

@@ -37,6 +37,9 @@ typedef enum {
 /* Compares two rows.  The p-value is not adjusted yet. */
 Finding finding_of_rows(DifferenceKind kind, const Samples *samples, RowPair rows, guint metric);
 
+/* True if every seed gives this value.  Even if all runs are equal, the members of a node set can be random. */
+bool value_is_deterministic(const Samples *samples, RowId row, const char *metric);
+
 /* True for a time if the runs of a row may lack the move of a client to another server.  Then no test is valid. */
 bool comparison_may_lack_move(const Samples *samples, RowPair rows, const char *metric);
 

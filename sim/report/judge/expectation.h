@@ -4,16 +4,30 @@
 #include "report/stored/row_pair.h"
 #include "scenario/plan.h"
 
+/* The verdict in one row, with the mean, pooled ratio or difference that it is about. */
+typedef struct {
+    RowId row;
+    const char *metric; /* of `observed`: that of the expectation, or expectation_from_failure() if that is lower */
+    Estimate observed;
+    bool holds;
+    bool lacks_end; /* it fails whatever its value, because the period that it limits has not ended */
+
+    /* What decides: the goal and `observed`, or else the share in time (time_goal.h). */
+    bool is_of_share;
+    Expect goal;
+    Estimate judged;
+} RowVerdict;
+
+/* The verdict on all rows. */
 typedef struct {
     const Expect *expect;
     bool holds;
-    double low, high;           /* 95 % confidence interval if `observed` is a difference between variants; else NaN */
-    double observed;            /* the first value that violates the expectation, else the first value; NaN: no data */
-    const char *metric;         /* of `observed`; see RowVerdict */
-    double share;               /* for a limit on a percentile: the share in time (time_goal.h); else NaN */
-    const char *variant;        /* variant with the value `observed`; NULL if the expectation matches no variant */
-    const char *point;          /* sweep point with the value `observed`, as JSON; NULL if `variant` is NULL */
-    bool is_proven;             /* it holds, and no row leaves a doubt (proof.h) */
+    bool is_proven;      /* it holds, and no row leaves a doubt (proof.h) */
+    RowId most_doubtful; /* if it holds without a proof */
+
+    /* The first row that violates the expectation, else the first row. */
+    const char *variant, *point; /* NULL if the expectation matches no row; the point is JSON */
+    RowVerdict quoted;           /* only its metric is known if that row has no results */
 } Verdict;
 
 /* Checks all expectations of the scenario, and returns a GArray with a Verdict for each, in file order.  Two values
@@ -30,24 +44,10 @@ bool expectation_applies(const Expect *expect, const Plan *plan, uint32_t varian
 /* The same for the scenario with this index in the plan, if the results have its row.  Then it sets *row. */
 bool expectation_finds_row(const Expect *expect, const Plan *plan, const Samples *samples, uint32_t index, RowId *row);
 
-/* The verdict in one row, with the mean, pooled ratio or difference that it is about. */
-typedef struct {
-    RowId row;
-    const char *metric; /* of `observed`: that of the expectation, or expectation_from_failure() if that is lower */
-    Estimate observed;
-    bool holds;
-    bool lacks_end; /* it fails whatever its value, because the period that it limits has not ended */
-
-    /* What decides: the goal and `observed`, or else the share in time (time_goal.h). */
-    bool is_of_share;
-    Expect goal;
-    Estimate judged;
-} RowVerdict;
-
 RowVerdict expectation_in_row(const Expect *expect, const Samples *samples, RowId row);
 
 /* A lower limit on delivery_ratio must also hold from each row's first failure on; otherwise a failure that comes late
- * would meet any goal.  Returns that metric, which belongs to `samples`; NULL if there is none. */
+ * would meet any goal.  Returns that metric; NULL if there is none. */
 const char *expectation_from_failure(const Expect *expect, const Samples *samples);
 
 /* A goal on a metric that counts only some cases says little unless this share of the cases counts. */
@@ -74,7 +74,7 @@ bool expectation_limits_maximum(const Expect *expect);
 char *expectation_unended_text(const Samples *samples, const Verdict *verdict);
 
 /* True if a value in this row is a lower bound, and the true one could miss the expectation. */
-bool expectation_rests_on_bound(const Expect *expect, const Samples *samples, guint variant, guint point);
+bool expectation_rests_on_bound(const Expect *expect, const Samples *samples, RowId row);
 
 #define FROM_FAILURE "from the first failure on"
 #define ONLY_LOWER_BOUND "is only a lower bound, because the measurement ended first"
@@ -87,6 +87,10 @@ bool expectation_holds(const Expect *expect, double value);
 
 /* Rounds an observed value to `digits` significant digits, or more if it would get another verdict or become 1. */
 double expectation_rounded(const Expect *expect, double value, int digits);
+
+/* The least and the largest value that a goal allows; infinite if it has no such bound. */
+double goal_least(const Expect *goal);
+double goal_most(const Expect *goal);
 
 /* Returns the sign of a comparison for users: "≥ " for "ge"; "" if it has none. */
 const char *expectation_sign(const Expect *expect);

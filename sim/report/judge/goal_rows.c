@@ -11,13 +11,12 @@
 
 bool expectation_is_goal(const Expect *expect)
 {
-    const MetricName *declared = measure_find(expect->metric);
-    if (!declared || expect->of || expect->where || expect->against)
+    if (expect->of || expect->where || expect->against)
         return false;
 
-    if (declared->better == BETTER_HIGHER)
+    if (measure_better(expect->metric) == BETTER_HIGHER)
         return expect->op == EXPECT_GE || expect->op == EXPECT_GT;
-    return declared->better == BETTER_LOWER && (expect->op == EXPECT_LE || expect->op == EXPECT_LT);
+    return measure_better(expect->metric) == BETTER_LOWER && (expect->op == EXPECT_LE || expect->op == EXPECT_LT);
 }
 
 static GPtrArray *goals_of(const Plan *plan)
@@ -42,21 +41,18 @@ static GoalRow judge_goal(const Plan *plan, guint index, const Samples *samples,
     Judgement judgement = goal_judge(goal, samples, row);
     RowVerdict verdict = judgement.verdict;
     if (isnan(verdict.observed.value))
-        return (GoalRow){ OUTCOME_NO_VALUE, true, index, NAN, false };
-
-    bool is_proven = judgement.is_proven;
-    if (!verdict.holds) {
-        bool is_within_limit = expectation_holds(&verdict.goal, verdict.judged.value);
-        return (GoalRow){ is_within_limit ? OUTCOME_UNENDED : OUTCOME_MISSED, is_proven, index, NAN, false };
-    }
+        return (GoalRow){ OUTCOME_NO_VALUE, true, index, .coverage = NAN };
 
     const char *share = expectation_share(goal, plan, samples, 0, 0); /* the same in all rows */
     double coverage = share ? samples_named(samples, row.variant, row.point, share).value : NAN;
-    if (expectation_lacks_cases(goal, coverage))
-        return (GoalRow){ OUTCOME_MET_IN_PART, is_proven, index, coverage, false };
+    GoalOutcome outcome = latency_keeps_growing(samples, row, goal->metric) ? OUTCOME_MET_SO_FAR : OUTCOME_MET;
+    if (!verdict.holds)
+        outcome = expectation_holds(&verdict.goal, verdict.judged.value) ? OUTCOME_UNENDED : OUTCOME_MISSED;
+    else if (expectation_lacks_cases(goal, coverage))
+        outcome = OUTCOME_MET_IN_PART;
 
-    bool is_growing = latency_keeps_growing(samples, row, goal->metric);
-    return (GoalRow){ is_growing ? OUTCOME_MET_SO_FAR : OUTCOME_MET, is_proven, 0, NAN, false };
+    return (GoalRow){ outcome, judgement.is_proven, outcome >= OUTCOME_MET_IN_PART ? index : 0, coverage,
+                      .rests_on_bound = judgement.rests_on_bound };
 }
 
 static bool is_miss(const GoalRow *row)
@@ -73,6 +69,7 @@ static GoalRow combine(GoalRow first, GoalRow second)
     GoalRow worse = second.outcome > first.outcome ? second : first;
     if (!is_miss(&worse))
         worse.is_proven = first.is_proven && second.is_proven;
+    worse.rests_on_bound |= !is_miss(&worse) && (first.rests_on_bound || second.rests_on_bound);
     return worse;
 }
 

@@ -18,8 +18,9 @@ typedef struct GoalRow {
     GoalOutcome outcome;
     bool is_proven;
     guint goal;      /* index among the goals of that with this outcome; 0 for OUTCOME_MET and OUTCOME_MET_SO_FAR */
-    double coverage; /* for OUTCOME_MET_IN_PART: the share of the cases; else NaN */
+    double coverage; /* for OUTCOME_MET_IN_PART: the share of the cases */
     bool omits_publications; /* the goals are met, and goal_omits_publications() holds for one */
+    bool rests_on_bound;     /* as in Judgement, for some goal */
 } GoalRow;
 
 bool expectation_is_goal(const Expect *expect);

@@ -12,7 +12,6 @@
 #include "report/judge/more_runs.h"
 #include "report/judge/time_goal.h"
 #include "report/stored/estimator.h"
-#include "report/stored/row_facts.h"
 #include "scenario/metrics.h"
 #include "scenario/place.h"
 
@@ -20,9 +19,8 @@ enum { MOST_REASONS = 3 }; /* the note only names an expectation with a further 
 
 bool goal_is_exact(const Expect *goal)
 {
-    const MetricName *declared = measure_find(goal->metric);
     bool share = measure_is_share(goal->metric), all = share && goal->value == 1;
-    if (goal->against || !(share || (declared && declared->better == BETTER_LOWER)))
+    if (goal->against || !(share || measure_better(goal->metric) == BETTER_LOWER))
         return false;
 
     if (goal->op == EXPECT_EQ)
@@ -63,8 +61,7 @@ static bool chance_is_excluded(const Expect *goal, const Estimate *estimate, boo
 
 static bool is_deterministic(const Expect *expect, const Samples *samples, RowId row)
 {
-    return row_is_deterministic(samples, row.variant, row.point) && !metric_is_of_machine(expect->metric) &&
-           samples_exposure(samples, row.variant, row.point, expect->metric).is_deterministic;
+    return !metric_is_of_machine(expect->metric) && value_is_deterministic(samples, row, expect->metric);
 }
 
 /* A difference holds only with its whole interval.  But that of equal differences has no width, however few they are. */
@@ -88,12 +85,10 @@ static Doubt doubt_of_difference(const Expect *expect, const Samples *samples, R
 /* Returns the runs that an upper limit on a time needs besides its interval, or 0. */
 static double runs_for_time(const Expect *expect, const Samples *samples, RowId row)
 {
-    bool has_maximum = expect->op == EXPECT_LT || expect->op == EXPECT_LE || expect->op == EXPECT_WITHIN;
-    if (!has_maximum || !measure_is_time(expect->metric) || goal_is_exact(expect))
+    if (expect->op == EXPECT_EQ || isinf(goal_most(expect)) || !measure_is_time(expect->metric) ||
+        goal_is_exact(expect))
         return 0;
-
-    double limit = expect->op == EXPECT_WITHIN ? expect->high : expect->value;
-    return validity_runs_for_time(samples, row.variant, row.point, expect->metric, limit);
+    return validity_runs_for_time(samples, row.variant, row.point, expect->metric, goal_most(expect));
 }
 
 /* No interval shows that a goal of 100 % is in danger, but the table `risk` can. */
@@ -106,7 +101,7 @@ static double runs_for_rare_failure(const Expect *expect, const Samples *samples
 static Doubt doubt_of(const Expect *expect, const Samples *samples, const RowVerdict *verdict)
 {
     RowId row = verdict->row;
-    if (expectation_rests_on_bound(expect, samples, row.variant, row.point))
+    if (expectation_rests_on_bound(expect, samples, row))
         return DOUBT_BOUND;
     if (expect->against)
         return doubt_of_difference(expect, samples, row);
@@ -119,26 +114,29 @@ static Doubt doubt_of(const Expect *expect, const Samples *samples, const RowVer
     return runs_for_time(expect, samples, row) > 0 ? DOUBT_SLOW_RUN : DOUBT_NONE;
 }
 
-static bool miss_is_proven(const Expect *limit, const Samples *samples, const RowVerdict *verdict)
+/* Only the miss of a limit on one side can be proven. */
+static void judge_miss(Judgement *judgement, const Samples *samples)
 {
     static const int opposites[] = {
         [EXPECT_LT] = EXPECT_GE, [EXPECT_LE] = EXPECT_GT, [EXPECT_GT] = EXPECT_LE, [EXPECT_GE] = EXPECT_LT
     };
+    const Expect *limit = judgement->expect, *goal = &judgement->verdict.goal;
     if (limit->op < EXPECT_LT || limit->op > EXPECT_GE || limit->against)
-        return false;
+        return;
 
-    const Expect *goal = &verdict->goal;
     Expect miss = *goal;
     miss.op = opposites[goal->op];
-    RowId row = verdict->row;
-    const Estimate *observed = &verdict->judged;
-    if (expectation_rests_on_bound(&miss, samples, row.variant, row.point))
-        return false;
-    if (observed->count < 2)
-        return observed->exact || is_deterministic(limit, samples, row);
+    RowId row = judgement->verdict.row;
+    const Estimate *observed = &judgement->verdict.judged;
 
     /* One run with a miss refutes an exact goal, and one period without an end any upper limit. */
-    return goal_is_exact(goal) || expectation_holds(goal, observed->value) || goal_interval_meets(&miss, observed);
+    bool is_refuted =
+        goal_is_exact(goal) || expectation_holds(goal, observed->value) || goal_interval_meets(&miss, observed);
+    if (observed->count < 2)
+        is_refuted = observed->exact || is_deterministic(limit, samples, row);
+
+    judgement->rests_on_bound = expectation_rests_on_bound(&miss, samples, row);
+    judgement->is_proven = is_refuted && !judgement->rests_on_bound;
 }
 
 /* Counts the runs that would prove a minimum share of trials. */
@@ -170,9 +168,8 @@ static void weigh_chance(Judgement *judgement, const Samples *samples)
     const RowVerdict *verdict = &judgement->verdict;
     const Expect *goal = &verdict->goal;
     RowId row = verdict->row;
-    g_autoptr(GArray) runs = verdict->is_of_share ? goal_shares(judgement->expect, samples, row)
-                                                  : samples_runs(samples, row.variant, row.point,
-                                                                 (guint)samples_find(samples->metrics, goal->metric));
+    g_autoptr(GArray) runs =
+        verdict->is_of_share ? goal_shares(judgement->expect, samples, row) : samples_runs(samples, row, goal->metric);
     count_runs_for_share(judgement, samples, runs);
 
     Estimate seen = runs_estimate(goal->metric, runs, goal->pooled, NULL, samples->confidence);
@@ -191,7 +188,10 @@ Judgement goal_judge(const Expect *expect, const Samples *samples, RowId row)
         return judgement;
 
     Doubt doubt = judgement.doubt = verdict->holds ? doubt_of(expect, samples, verdict) : DOUBT_NONE;
-    judgement.is_proven = verdict->holds ? doubt == DOUBT_NONE : miss_is_proven(expect, samples, verdict);
+    judgement.is_proven = verdict->holds && doubt == DOUBT_NONE;
+    judgement.rests_on_bound = doubt == DOUBT_BOUND;
+    if (!verdict->holds)
+        judge_miss(&judgement, samples);
 
     if (doubt == DOUBT_CHANCE || (!verdict->holds && !expect->against))
         weigh_chance(&judgement, samples);
@@ -220,22 +220,6 @@ size_t proof_random_runs(const Expect *goal, const Samples *samples, RowId row)
     return observed.exact || observed.count < 2 ? 0 : observed.count;
 }
 
-/* Returns the judgement with the gravest doubt of all rows, and among equal ones that which needs the most runs. */
-static Judgement gravest_doubt(const Expect *expect, const Plan *plan, const Samples *samples)
-{
-    Judgement gravest = { .doubt = DOUBT_NONE };
-    for (uint32_t i = 0; i < plan->variant_count * plan->point_count; i++) {
-        RowId row;
-        if (!expectation_finds_row(expect, plan, samples, i, &row))
-            continue;
-
-        Judgement own = goal_judge(expect, samples, row);
-        if (own.doubt > gravest.doubt || (own.doubt == gravest.doubt && own.runs_needed > gravest.runs_needed))
-            gravest = own;
-    }
-    return gravest;
-}
-
 void proof_judge(const Plan *plan, Samples *samples, GArray *verdicts)
 {
     g_free(samples->goal_needs);
@@ -243,7 +227,7 @@ void proof_judge(const Plan *plan, Samples *samples, GArray *verdicts)
 
     for (guint k = 0; k < verdicts->len; k++) {
         Verdict *verdict = &g_array_index(verdicts, Verdict, k);
-        verdict->is_proven = verdict->holds;
+        Judgement gravest = { .doubt = DOUBT_NONE };
         for (uint32_t i = 0; i < plan->variant_count * plan->point_count; i++) {
             RowId row;
             if (!expectation_finds_row(verdict->expect, plan, samples, i, &row))
@@ -252,7 +236,9 @@ void proof_judge(const Plan *plan, Samples *samples, GArray *verdicts)
             Judgement judgement = goal_judge(verdict->expect, samples, row);
             GoalNeed *need = &samples->goal_needs[row_index(samples, row)];
             need->is_met |= judgement.verdict.holds;
-            verdict->is_proven &= judgement.doubt == DOUBT_NONE;
+            if (judgement.doubt > gravest.doubt ||
+                (judgement.doubt == gravest.doubt && judgement.runs_needed > gravest.runs_needed))
+                gravest = judgement;
             if (!verdict->holds || !judgement_lacks_runs(&judgement))
                 continue;
 
@@ -260,6 +246,8 @@ void proof_judge(const Plan *plan, Samples *samples, GArray *verdicts)
             if (isfinite(judgement.runs_needed))
                 need->runs = fmax(need->runs, judgement.runs_needed);
         }
+        verdict->is_proven = verdict->holds && gravest.doubt == DOUBT_NONE;
+        verdict->most_doubtful = gravest.verdict.row;
     }
 }
 
@@ -309,7 +297,7 @@ char *proof_note(const Plan *plan, const Samples *samples, const GArray *verdict
         if (!verdict->holds || verdict->is_proven)
             continue;
 
-        Judgement gravest = gravest_doubt(verdict->expect, plan, samples);
+        Judgement gravest = goal_judge(verdict->expect, samples, verdict->most_doubtful);
         g_autofree char *reason = judgement_reason(&gravest, false);
         g_autofree char *title = plan_goal_title(plan, verdict->expect);
         if (reasons->len == MOST_REASONS || g_ptr_array_find_with_equal_func(reasons, reason, g_str_equal, NULL)) {

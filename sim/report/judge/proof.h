@@ -26,8 +26,9 @@ typedef enum {
 typedef struct {
     const Expect *expect;
     RowVerdict verdict;
-    Doubt doubt;       /* DOUBT_NONE if the goal is missed */
-    bool is_proven;    /* the verdict, be it met or missed; a miss only for a limit on one side */
+    Doubt doubt;         /* DOUBT_NONE if the goal is missed */
+    bool is_proven;      /* the verdict, be it met or missed; a miss only for a limit on one side */
+    bool rests_on_bound; /* a lower bound leaves the verdict open, so only a longer run can prove it */
     bool is_too_close; /* the variation between the runs causes the doubt, and not only an event that none has shown */
 
     /* The runs that a proof needs, if they are like the present ones, and at best.  0 if unknown; may be infinite. */

@@ -19,6 +19,9 @@ char **caveat_list(const Samples *samples, const GArray *chosen);
 /* Returns the caveat of one metric with its worst case, also if it leaves out little.  Free the text. */
 char *caveat_with_share(const Samples *samples, const char *metric);
 
+/* The largest part of a row's delivery ratio that is lost to nodes which go down while a publication is in flight. */
+double late_crash_effect(const Samples *samples);
+
 /* Names a variant and a sweep point after `preposition`: " for tree with 20 % of the nodes crashed".  Leaves out what
  * the results have only one of.  Free the text. */
 char *caveat_setting(const Samples *samples, guint variant, guint point, const char *preposition);

@@ -8,7 +8,6 @@
 #include "core/metric_text.h"
 #include "report/stored/validity.h"
 #include "report/judge/departures.h"
-#include "report/judge/expectation.h"
 #include "report/judge/survivor_bias.h"
 #include "report/stored/row_facts.h"
 #include "report/stored/times.h"
@@ -34,8 +33,7 @@ Expect goal_as_share(const Expect *goal)
 
     const MetricName *declared = measure_find(goal->metric);
     const MetricCases *cases = metric_cases(declared);
-    g_autofree char *ratio = cases ? g_strconcat(cases->share, strchr(goal->metric, '['), NULL) : NULL;
-    share.metric = (char *)g_intern_string(ratio ? ratio : WORK_COMPLETED);
+    share.metric = (char *)g_intern_string(cases ? measure_of_same_part(cases->share, goal->metric) : WORK_COMPLETED);
     share.pooled = true; /* like the percentile */
     share.op = EXPECT_GE;
     share.value = percentile_level(declared);
@@ -80,11 +78,14 @@ Exposure goal_share_exposure(const Expect *goal, const Samples *samples, RowId r
     return exposure;
 }
 
-char *goal_share_text(const Expect *goal, double share)
+char *goal_share_text(const Expect *goal, const RowVerdict *verdict)
 {
+    if (!verdict->is_of_share || isnan(verdict->judged.value))
+        return NULL;
+
     /* 98.97 % must not be printed as the 99 % that it misses. */
-    Expect minimum = goal_as_share(goal);
-    g_autofree char *percent = digits_format("%.12g", 100 * expectation_rounded(&minimum, share, 3));
+    g_autofree char *percent =
+        digits_format("%.12g", 100 * expectation_rounded(&verdict->goal, verdict->judged.value, 3));
     g_autofree char *limit = digits_format("%.12g", goal->value);
     return g_strdup_printf("%s %% arrive %s %s ms", percent, goal->op == EXPECT_LT ? "in less than" : "within", limit);
 }

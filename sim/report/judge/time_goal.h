@@ -2,8 +2,7 @@
 /* An upper limit on a percentile is a goal on a share: "p99 at most 400 ms" asks that 99 % of the expected deliveries,
  * calls or messages arrive within 400 ms.  A miss never arrives, but misses by departure do not count. */
 #pragma once
-#include "report/stored/row_pair.h"
-#include "scenario/plan.h"
+#include "report/judge/expectation.h"
 
 bool goal_limits_percentile(const Expect *goal);
 
@@ -17,5 +16,5 @@ Expect goal_as_share(const Expect *goal);
 GArray *goal_shares(const Expect *goal, const Samples *samples, RowId row);
 Exposure goal_share_exposure(const Expect *goal, const Samples *samples, RowId row);
 
-/* Returns a text such as "90.4 % arrive within 400 ms".  Free it. */
-char *goal_share_text(const Expect *goal, double share);
+/* Returns a text such as "90.4 % arrive within 400 ms"; NULL unless the verdict has a share in time.  Free it. */
+char *goal_share_text(const Expect *goal, const RowVerdict *verdict);

@@ -39,12 +39,6 @@ static bool gains_rate_with_less_work(const Samples *samples, const Finding *fin
            CAVEAT_FULL_COVERAGE * count_in(samples, slower, WORK_COMPLETED, sender);
 }
 
-static bool prefers_lower(const char *metric)
-{
-    const MetricName *declared = measure_find(metric);
-    return declared && declared->better == BETTER_LOWER;
-}
-
 /* Orders the rows by their values.  Returns false if these are equal or missing. */
 static bool order_rows(const Finding *finding, RowId *low, RowId *high)
 {
@@ -57,7 +51,7 @@ static bool order_rows(const Finding *finding, RowId *low, RowId *high)
 static bool is_worse_despite_advantage(const Samples *samples, const Finding *finding)
 {
     RowId low, high;
-    if (!prefers_lower(finding->metric) || !order_rows(finding, &low, &high))
+    if (measure_better(finding->metric) != BETTER_LOWER || !order_rows(finding, &low, &high))
         return false;
 
     Flaw of_larger = row_flaw(samples, high, finding->metric, FOR_VERDICT);
@@ -154,7 +148,7 @@ static Decision decide_lead(const Samples *samples, const Finding *finding, Obst
 
     bool other_is_lower = finding->paired.difference.value < 0;
     return (Decision){
-        .winner = other_is_lower == prefers_lower(finding->metric) ? WINNER_OTHER : WINNER_BASE,
+        .winner = other_is_lower == (measure_better(finding->metric) == BETTER_LOWER) ? WINNER_OTHER : WINNER_BASE,
         .obstacle = of_values,
         .is_probable = !finding_is_significant(finding),
         .is_provisional = is_interruption(finding->metric) && lead_is_shrinking(samples, low, high),

@@ -24,9 +24,7 @@ double account_count(const Samples *samples, guint variant, guint point, const c
 
 bool account_occurs(const Samples *samples, const char *metric)
 {
-    int index = measure_is_built_in(metric) ? samples_find(samples->metrics, metric) : -1;
-    double min, max;
-    return index >= 0 && samples_extremes(samples, (guint)index, &min, &max) && max > 0;
+    return measure_is_built_in(metric) && samples_range(samples, metric).max > 0;
 }
 
 /* ---- states ---- */

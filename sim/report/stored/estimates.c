@@ -8,7 +8,6 @@
 
 #include "core/metric_text.h"
 #include "report/stored/estimator.h"
-#include "report/format/range.h"
 #include "report/stored/final_losses.h"
 #include "report/stored/headline.h"
 #include "report/stored/interruption_interval.h"
@@ -42,8 +41,7 @@ typedef struct {
 
 int samples_find_for_part(const Samples *samples, const char *base, const char *metric)
 {
-    g_autofree char *name = g_strconcat(base, strchr(metric, '['), NULL);
-    int found = samples_find(samples->metrics, name);
+    int found = samples_find(samples->metrics, measure_of_same_part(base, metric));
     return found < 0 ? samples_find(samples->metrics, base) : found;
 }
 
@@ -223,12 +221,6 @@ Difference row_pair_difference(const Samples *samples, DifferenceKind kind, RowP
     return entry->difference;
 }
 
-Difference samples_difference(const Samples *samples, DifferenceKind kind, guint variant, guint against, guint point,
-                              guint metric)
-{
-    return row_pair_difference(samples, kind, (RowPair){ { variant, point }, { against, point } }, metric);
-}
-
 /* ---- reading them ---- */
 
 Estimate samples_mean(const Samples *samples, guint variant, guint point, guint metric)
@@ -257,19 +249,16 @@ double samples_value(const Samples *samples, guint variant, guint point, const c
     return mean.count ? mean.value : 0;
 }
 
-bool samples_extremes(const Samples *samples, guint metric, double *least, double *most)
+Range samples_range(const Samples *samples, const char *metric)
 {
-    Range *means = g_hash_table_lookup(samples->extremes, samples_metric(samples, metric));
-    if (!means) {
+    Range *means = g_hash_table_lookup(samples->extremes, metric);
+    if (!means && samples_find(samples->metrics, metric) >= 0) {
         means = g_memdup2(&RANGE_EMPTY, sizeof *means);
         FOR_ROWS (row, samples)
-            range_add(means, samples_mean(samples, row.variant, row.point, metric).value);
-        g_hash_table_insert(samples->extremes, g_strdup(samples_metric(samples, metric)), means);
+            range_add(means, samples_named(samples, row.variant, row.point, metric).value);
+        g_hash_table_insert(samples->extremes, g_strdup(metric), means);
     }
-
-    *least = means->min;
-    *most = means->max;
-    return !isnan(*least);
+    return means ? *means : RANGE_EMPTY;
 }
 
 double samples_spread(const Samples *samples, guint point, guint metric)

@@ -19,14 +19,14 @@ bool is_any_interruption(const char *metric)
     return measure_find(metric) == measure_find(HEADLINE_INTERRUPTION) && measure_is_built_in(HEADLINE_INTERRUPTION);
 }
 
-static double built_in_value(const RunOfRow *run, const char *metric, const char *part)
+static double built_in_value(const RunsOfRow *run, const char *metric, const char *part)
 {
     g_autofree char *name = g_strconcat(metric, part, NULL);
-    return measure_is_built_in(metric) ? metric_in_stored_run(run, name) : NAN;
+    return measure_is_built_in(metric) ? samples_named_at(run->samples, run->row, name, run->replication) : NAN;
 }
 
 /* `part` is a suffix such as "[nodes.far]", or NULL. */
-static void final_losses_add(FinalLosses *losses, const RunOfRow *run, const char *part)
+static void final_losses_add(FinalLosses *losses, const RunsOfRow *run, const char *part)
 {
     if (isnan(built_in_value(run, HEADLINE_INTERRUPTION, part)))
         return;
@@ -52,8 +52,8 @@ Unended unended_of_row(const Samples *samples, RowId row, const char *metric)
     const Sample *runs = samples_of_named(samples, row, "events", &count); /* every run has this metric */
 
     for (guint i = 0; i < count; i++) {
-        RunOfRow run = { samples, row, runs[i].replication };
-        unended.runs += time_lacks_end(metric, metric_in_stored_run, &run);
+        RunsOfRow run = { samples, row, runs[i].replication };
+        unended.runs += time_lacks_end(metric, run);
         if (is_any_interruption(metric))
             final_losses_add(&unended.losses, &run, strchr(metric, '['));
     }

@@ -19,10 +19,10 @@ bool look_up_stored(const Samples *samples, const char *name, GArray *found)
 
 static bool variant_has(const Samples *samples, guint variant, guint metric)
 {
-    guint count = 0;
-    for (guint point = 0; !count && point < samples->points->len; point++)
-        (void)samples_of(samples, variant, point, metric, &count);
-    return count > 0;
+    for (guint point = 0; point < samples->points->len; point++)
+        if (samples_sums(samples, (RowId){ variant, point }, samples_metric(samples, metric)).count)
+            return true;
+    return false;
 }
 
 bool look_up_in_variant(const Samples *samples, guint variant, const char *name, GArray *found)

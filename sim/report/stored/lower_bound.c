@@ -16,80 +16,55 @@
 #include "report/stored/row_facts.h"
 #include "scenario/quantity.h"
 
-double metric_in_stored_run(const void *runs, const char *metric)
+static double value_of(RunsOfRow runs, const char *metric)
 {
-    const RunOfRow *run = runs;
-    return samples_named_at(run->samples, run->row, metric, run->replication);
+    return runs.replication == ALL_RUNS ? samples_sums(runs.samples, runs.row, metric).mean
+                                        : samples_named_at(runs.samples, runs.row, metric, runs.replication);
 }
 
 /* True for a time per call or message that kept growing in most runs. */
-static bool time_is_growing(const char *metric, MetricLookup *value_of, const void *runs)
+static bool time_is_growing(const char *metric, RunsOfRow runs)
 {
     const char *growing = metric_text(measure_find(metric), METRIC_GROWING_SHARE);
-    if (!growing || !measure_is_built_in(growing))
-        return false;
-
-    g_autofree char *share = g_strconcat(growing, strchr(metric, '['), NULL);
-    return value_of(runs, share) > 0.5;
+    return growing && measure_is_built_in(growing) && value_of(runs, measure_of_same_part(growing, metric)) > 0.5;
 }
 
 /* True for a time that counts only the nodes that were reached, if those still waiting would raise it. */
-static bool time_omits_receivers(const char *metric, MetricLookup *value_of, const void *runs)
+static bool time_omits_receivers(const char *metric, RunsOfRow runs)
 {
     const MetricCases *cases = metric_cases(measure_find(metric));
-    if (!cases || !measure_is_time(metric) || !is_delivery_ratio(cases->share))
-        return false;
-
-    g_autofree char *share = g_strconcat(cases->share, strchr(metric, '['), NULL);
-    return value_of(runs, share) < 1;
+    return cases && measure_is_time(metric) && is_delivery_ratio(cases->share) &&
+           value_of(runs, measure_of_same_part(cases->share, metric)) < 1;
 }
 
 /* True for the length of a gap or outage that had not ended in some run. */
-static bool time_is_unended(const char *metric, MetricLookup *value_of, const void *runs)
+static bool time_is_unended(const char *metric, RunsOfRow runs)
 {
     const MetricName *declared = measure_find(metric);
     const char *open = metric_text(declared, METRIC_OPEN_SHARE);
     const char *ended = metric_text(declared, METRIC_ENDED_SHARE);
 
-    if (open && measure_is_built_in(open)) {
-        g_autofree char *share = g_strconcat(open, strchr(metric, '['), NULL);
-        return value_of(runs, share) > 0;
-    }
+    if (open && measure_is_built_in(open))
+        return value_of(runs, measure_of_same_part(open, metric)) > 0;
     return ended && value_of(runs, ended) < 1;
 }
 
-bool time_lacks_end(const char *metric, MetricLookup *value_of, const void *runs)
+bool time_lacks_end(const char *metric, RunsOfRow runs)
 {
     const MetricName *declared = measure_find(metric);
     if (!metric_text(declared, METRIC_UNENDED))
         return false;
 
     const MetricCases *cases = metric_cases(declared);
-    return time_is_unended(metric, value_of, runs) || (cases && value_of(runs, cases->share) < 1);
+    return time_is_unended(metric, runs) || (cases && value_of(runs, cases->share) < 1);
 }
 
 /* ---- rows ---- */
 
-typedef struct {
-    const Samples *samples;
-    RowId row;
-} RunsOfRow;
-
-static double mean_in_row(const void *runs, const char *metric)
+static bool ratio_has_misses(const char *metric, RunsOfRow runs)
 {
-    const RunsOfRow *of = runs;
-    guint count;
-    const Sample *list = samples_of_named(of->samples, of->row, metric, &count);
-    double sum = 0;
-    for (guint i = 0; i < count; i++)
-        sum += list[i].value;
-    return count ? sum / count : NAN;
-}
-
-static bool ratio_has_misses(const char *metric, const RunsOfRow *runs)
-{
-    return is_delivery_ratio(metric) && !g_str_has_prefix(metric, HEADLINE_BEFORE) && mean_in_row(runs, metric) < 1 &&
-           !(mean_in_row(runs, "delivery_ratio") == 1);
+    return is_delivery_ratio(metric) && !g_str_has_prefix(metric, HEADLINE_BEFORE) && value_of(runs, metric) < 1 &&
+           !(value_of(runs, "delivery_ratio") == 1);
 }
 
 /* True if most runs have a saturated link or processor that falls behind, and none whose queue is full. */
@@ -114,7 +89,7 @@ static bool series_is_steady(const Samples *samples, RowId row, const char *metr
                               "WHERE name = ?4 AND " QUERY_ROW;
     const double noise = 0.01;
     bool is_percentile = metric_text(measure_find(metric), METRIC_PERCENTILE) != NULL;
-    g_autofree char *maximum = g_strconcat("latency_max_ms", strchr(metric, '['), NULL);
+    const char *maximum = measure_of_same_part("latency_max_ms", metric);
     g_autoptr(sqlite3_stmt) growth = query_of_row(samples, row, sql, is_percentile ? metric : maximum);
 
     DueTimes stream = row_facts(samples, row.variant, row.point)->stream;
@@ -134,24 +109,24 @@ bool latency_keeps_growing(const Samples *samples, RowId row, const char *metric
         return false;
 
     const double near = 0.9;
-    double longest = SIM_MS * mean_in_row(&(RunsOfRow){ samples, row }, "latency_max_ms");
+    double longest = SIM_MS * samples_sums(samples, row, "latency_max_ms").mean;
     return !(longest > near * (double)row_deadline(samples, row)) && !series_is_steady(samples, row, metric);
 }
 
 Bound row_bound(const Samples *samples, RowId row, const char *metric)
 {
     const Validity *validity = validity_of(samples, row.variant, row.point);
-    RunsOfRow runs = { samples, row };
+    RunsOfRow runs = { samples, row, ALL_RUNS };
 
     if (validity->lacks_rounds && metric_is(measure_find(metric), METRIC_IN_COST_WINDOW) && !measure_is_share(metric))
         return BOUND_ROUNDS_LEFT;
-    if (time_is_growing(metric, mean_in_row, &runs))
+    if (time_is_growing(metric, runs))
         return BOUND_BACKLOG;
     if (is_any_interruption(metric))
         return final_losses_persist(unended_of_row(samples, row, metric).losses) ? BOUND_GROWING : BOUND_NONE;
-    if (time_is_unended(metric, mean_in_row, &runs))
+    if (time_is_unended(metric, runs))
         return BOUND_UNENDED;
-    if (validity->ended_early && (time_omits_receivers(metric, mean_in_row, &runs) || ratio_has_misses(metric, &runs)))
+    if (validity->ended_early && (time_omits_receivers(metric, runs) || ratio_has_misses(metric, runs)))
         return BOUND_PENDING;
     return latency_keeps_growing(samples, row, metric) ? BOUND_QUEUEING : BOUND_NONE;
 }

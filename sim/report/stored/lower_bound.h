@@ -20,16 +20,13 @@ Bound row_bound(const Samples *samples, RowId row, const char *metric);
 /* True if BOUND_QUEUEING applies, even if another reason comes first. */
 bool latency_keeps_growing(const Samples *samples, RowId row, const char *metric);
 
-/* Returns a metric of one run, or its mean over several runs; NaN if it has no value. */
-typedef double MetricLookup(const void *runs, const char *metric);
+#define ALL_RUNS UINT32_MAX
 
 typedef struct {
     const Samples *samples;
     RowId row;
-    uint32_t replication;
-} RunOfRow;
-
-MetricLookup metric_in_stored_run; /* for one RunOfRow */
+    uint32_t replication; /* or ALL_RUNS, for their mean */
+} RunsOfRow;
 
 /* True if the metric has METRIC_UNENDED, and a period had not ended in some run.  The value may leave that period out. */
-bool time_lacks_end(const char *metric, MetricLookup *value_of, const void *runs);
+bool time_lacks_end(const char *metric, RunsOfRow runs);

@@ -24,12 +24,8 @@ static bool runs_agree(const GArray *runs)
 
 bool percentile_is_pooled(const Samples *samples, RowId row, const char *metric)
 {
-    guint count = 0;
-    if (metric_text(measure_find(metric), METRIC_HISTOGRAM))
-        (void)samples_of_named(samples, row, metric, &count);
-
-    return count > 0 && times_are_stored(samples, metric) &&
-           pooled_times_count(times_of_row(samples, row, metric)->pool) > 0;
+    return metric_text(measure_find(metric), METRIC_HISTOGRAM) && samples_sums(samples, row, metric).count &&
+           times_are_stored(samples, metric) && pooled_times_count(times_of_row(samples, row, metric)->pool) > 0;
 }
 
 bool percentile_is_mean(const Samples *samples, RowId row, const char *metric)
@@ -65,7 +61,7 @@ GArray *percentile_runs(const Samples *samples, RowId row, guint metric)
     const double rounding = 1e-12;
     const char *name = samples_metric(samples, metric);
     if (!metric_text(measure_find(name), METRIC_RANKS_MISSES) || !percentile_is_pooled(samples, row, name))
-        return samples_runs(samples, row.variant, row.point, metric);
+        return samples_runs(samples, row, name);
 
     const RowTimes *times = times_of_row(samples, row, name);
     double level = level_in(samples, row, name, times->cases);

@@ -45,16 +45,8 @@ static bool write_plan(sqlite3 *db, const Plan *plan, uint32_t point, GError **e
 
 Samples *samples_of_plan(const Plan *plan, uint32_t point, GError **error)
 {
-    sqlite3 *db = NULL;
-    Samples *samples = NULL;
+    g_autoptr(sqlite3) db = NULL;
     if (sqlite3_open(IN_MEMORY, &db) != SQLITE_OK)
-        (void)database_fail(db, IN_MEMORY, error);
-    else if (write_plan(db, plan, point, error))
-        samples = samples_borrow(db, NULL, SAMPLES_ALL, error);
-
-    if (samples)
-        samples->borrows = false;
-    else
-        sqlite3_close(db);
-    return samples;
+        return database_fail(db, IN_MEMORY, error), NULL;
+    return write_plan(db, plan, point, error) ? samples_adopt(g_steal_pointer(&db), NULL, SAMPLES_ALL, error) : NULL;
 }

@@ -10,7 +10,7 @@ typedef struct {
 /* Returns the index of `base` for the same workload, group or set as `metric`, or else for the whole run; or -1. */
 int samples_find_for_part(const Samples *samples, const char *base, const char *metric);
 
-/* Like samples_difference(), but the rows may be at different sweep points. */
+/* The rows may be at different sweep points. */
 Difference row_pair_difference(const Samples *samples, DifferenceKind kind, RowPair rows, guint metric);
 
 /* Subtracts any values (Sample) of the runs of two rows in that way.  Removes the runs that it does not use. */

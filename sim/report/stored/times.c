@@ -19,23 +19,23 @@
 #define LONGEST_LATENCY "latency_max_ms"
 
 /* Stands for the cases of within(), whose own facts are those of a ratio. */
-static char *percentile_beside(const char *name, bool is_of_work)
+static const char *percentile_beside(const char *name, bool is_of_work)
 {
-    return g_strconcat(is_of_work ? "completion_p50_ms" : "latency_p50_ms", strchr(name, '['), NULL);
+    return measure_of_same_part(is_of_work ? "completion_p50_ms" : "latency_p50_ms", name);
 }
 
-/* Returns NULL for a metric without METRIC_HISTOGRAM.  Free the name. */
-static char *histogram_of(const char *metric)
+/* Returns NULL for a metric without METRIC_HISTOGRAM. */
+static const char *histogram_of(const char *metric)
 {
     const char *histogram = metric_text(measure_find(metric), METRIC_HISTOGRAM);
-    return histogram ? g_strconcat(histogram, strchr(metric, '['), NULL) : NULL;
+    return histogram ? measure_of_same_part(histogram, metric) : NULL;
 }
 
-/* Returns NULL if no ratio counts the cases of the metric.  Free the name. */
-static char *ratio_of(const char *metric)
+/* Returns NULL if no ratio counts the cases of the metric. */
+static const char *ratio_of(const char *metric)
 {
     const MetricCases *cases = metric_cases(measure_find(metric));
-    return cases && measure_is_built_in(cases->share) ? g_strconcat(cases->share, strchr(metric, '['), NULL) : NULL;
+    return cases && measure_is_built_in(cases->share) ? measure_of_same_part(cases->share, metric) : NULL;
 }
 
 SimTime row_deadline(const Samples *samples, RowId row)
@@ -92,15 +92,14 @@ static void add_run(Histograms *histograms, const Samples *samples, guint row, u
 static void add_own_percentiles(Histograms *histograms, const Samples *samples, guint metric)
 {
     const char *name = samples_metric(samples, metric);
-    g_autofree char *histogram = histogram_of(name);
+    const char *histogram = histogram_of(name);
     double level = percentile_level(measure_find(name));
 
-    for (guint row = 0; histogram && row < row_count(samples); row++) {
+    FOR_ROWS (row, samples) {
         guint count;
-        const Sample *runs =
-            samples_of(samples, row / samples->points->len, row % samples->points->len, metric, &count);
+        const Sample *runs = samples_of(samples, row.variant, row.point, metric, &count);
         for (guint i = 0; i < count; i++) {
-            RunTimes *times = histograms_find(histograms, histogram, row, runs[i].replication);
+            RunTimes *times = histograms_find(histograms, histogram, row_index(samples, row), runs[i].replication);
             if (times)
                 run_times_know(times, level, runs[i].value);
         }
@@ -125,7 +124,8 @@ static Histograms *histograms_of(const Samples *samples)
     }
 
     for (guint m = 0; m < samples->metrics->len; m++)
-        add_own_percentiles(histograms, samples, m);
+        if (histogram_of(samples_metric(samples, m)))
+            add_own_percentiles(histograms, samples, m);
     return ((Samples *)samples)->histograms = histograms;
 }
 
@@ -147,27 +147,25 @@ static void row_times_free(gpointer data)
 /* The maximum latency of the same part, or else of the whole run. */
 static double longest_latency(const Samples *samples, RowId row, const char *metric, uint32_t replication)
 {
-    g_autofree char *of_part = g_strconcat(LONGEST_LATENCY, strchr(metric, '['), NULL);
-    double longest = fmin(samples_named_at(samples, row, of_part, replication),
+    double longest = fmin(samples_named_at(samples, row, measure_of_same_part(LONGEST_LATENCY, metric), replication),
                           samples_named_at(samples, row, LONGEST_LATENCY, replication));
     return isnan(longest) || !measure_is_built_in(LONGEST_LATENCY) ? INFINITY : longest;
 }
 
 static RowTimes *row_times_new(const Samples *samples, RowId row, const char *metric, const char *histogram)
 {
-    g_autofree char *ratio = ratio_of(metric);
-    int counted = samples_find(samples->metrics, ratio ? ratio : metric);
+    const char *ratio = ratio_of(metric);
+    const char *counted = ratio ? ratio : metric;
     bool is_of_deliveries = ratio && is_delivery_ratio(ratio);
     g_autofree char *of_all = is_of_deliveries ? g_strdup(HISTOGRAM_LATENCY) : measure_base(histogram);
 
     RowTimes *times = g_new0(RowTimes, 1);
     times->runs = g_ptr_array_new();
     times->longest = g_array_new(FALSE, FALSE, sizeof(double));
-    times->cases = counted < 0 ? g_array_new(FALSE, FALSE, sizeof(Sample))
-                               : samples_runs(samples, row.variant, row.point, (guint)counted);
+    times->cases = samples_runs(samples, row, counted);
 
     bool is_stored = samples_find(samples->metrics, metric) >= 0;
-    bool is_complete = counted >= 0 || !is_stored;
+    bool is_complete = samples_find(samples->metrics, counted) >= 0 || !is_stored;
     for (guint i = 0; i < times->cases->len; i++) {
         const Sample *cases = &g_array_index(times->cases, Sample, i);
         guint index = row_index(samples, row);
@@ -198,7 +196,7 @@ static RowTimes *row_times_new(const Samples *samples, RowId row, const char *me
 
 const RowTimes *times_of_row(const Samples *samples, RowId row, const char *metric)
 {
-    g_autofree char *histogram = histogram_of(metric);
+    const char *histogram = histogram_of(metric);
     g_assert(histogram);
 
     GPtrArray *rows = g_dataset_get_data(samples, histogram);
@@ -216,7 +214,7 @@ const RowTimes *times_of_row(const Samples *samples, RowId row, const char *metr
 
 bool times_are_stored(const Samples *samples, const char *metric)
 {
-    g_autofree char *histogram = histogram_of(metric);
+    const char *histogram = histogram_of(metric);
     if (!histogram)
         return false;
 
@@ -286,7 +284,7 @@ static GArray *percentiles_of_runs(const RowTimes *times, double level)
 
 static bool has_cases(const Samples *samples, const char *percentile)
 {
-    g_autofree char *ratio = ratio_of(percentile);
+    const char *ratio = ratio_of(percentile);
     return ratio && samples_find(samples->metrics, ratio) >= 0;
 }
 
@@ -295,9 +293,8 @@ void times_add_metric(Samples *samples, const char *name)
     if (!time_metric_find(name) || samples_find(samples->metrics, name) >= 0)
         return;
 
-    g_autofree char *latency = percentile_beside(name, false);
-    bool is_of_work = !has_cases(samples, latency);
-    g_autofree char *percentile = percentile_beside(name, is_of_work);
+    bool is_of_work = !has_cases(samples, percentile_beside(name, false));
+    const char *percentile = percentile_beside(name, is_of_work);
     if (!has_cases(samples, percentile) || !times_are_stored(samples, percentile))
         return;
 
@@ -320,8 +317,7 @@ Estimate times_allow_for_guess(const Samples *samples, RowId row, const char *me
     if (!share.exact || !time_metric_find(metric) || isnan(time_metric_limit(metric)))
         return share;
 
-    g_autofree char *latency = percentile_beside(metric, false);
-    g_autofree char *percentile = percentile_beside(metric, !has_cases(samples, latency));
+    const char *percentile = percentile_beside(metric, !has_cases(samples, percentile_beside(metric, false)));
     double fewer, more;
     pooled_times_doubt(times_of_row(samples, row, percentile)->pool, time_metric_limit(metric), &fewer, &more);
 

@@ -17,8 +17,7 @@ static int by_harm(gconstpointer a, gconstpointer b)
 /* The worst value of a part in any row; a larger result is worse. */
 static double harm_of(const Samples *samples, const char *metric, const char *part)
 {
-    const MetricName *declared = measure_find(metric);
-    double sign = declared && declared->better == BETTER_HIGHER ? -1 : 1;
+    double sign = measure_better(metric) == BETTER_HIGHER ? -1 : 1;
     g_autofree char *name = g_strconcat(metric, part, NULL);
 
     double harm = -INFINITY;

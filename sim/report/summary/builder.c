@@ -49,9 +49,8 @@ void builder_add_named(TableBuilder *builder, const char *metric, const char *gr
 
 void builder_add_unless_zero(TableBuilder *builder, const char *metric, guint options)
 {
-    double min, max;
-    (void)samples_extremes(builder->samples, (guint)samples_find(builder->samples->metrics, metric), &min, &max);
-    if (min != 0 || max != 0) {
+    Range means = samples_range(builder->samples, metric);
+    if (means.min != 0 || means.max != 0) {
         builder_add(builder, metric, options);
         return;
     }

@@ -27,7 +27,7 @@ static const char *unit_leader(const Samples *samples, const char *metric)
 }
 
 typedef struct {
-    double least, most; /* of the sizes above 0; NaN if there is none */
+    Range sizes; /* of those above 0 */
     bool has_fraction;
 } Extent;
 
@@ -38,8 +38,7 @@ static void extent_include(Extent *extent, const Samples *samples, const char *m
         if (size == 0 || !isfinite(size))
             continue;
 
-        extent->least = fmin(extent->least, size);
-        extent->most = fmax(extent->most, size);
+        range_add(&extent->sizes, size);
         extent->has_fraction |= size != round(size);
     }
 }
@@ -52,14 +51,14 @@ Scale cell_scale(const Samples *samples, const char *metric)
     Scale scale = measure_scale(metric, 0);
 
     /* The sections share the unit of their total, because they can be the rows of one column. */
-    Extent extent = { NAN, NAN, false };
+    Extent extent = { RANGE_EMPTY, false };
     if (*scale.unit && samples_find(samples->metrics, total) >= 0)
         extent_include(&extent, samples, total);
-    if (isnan(extent.most))
+    if (isnan(extent.sizes.max))
         extent_include(&extent, samples, leader);
 
     if (*scale.unit)
-        return measure_scale(metric, measure_typical(leader, extent.least, extent.most));
+        return measure_scale(metric, measure_typical(leader, extent.sizes.min, extent.sizes.max));
 
     /* Counts that add up keep a decimal, so that the printed ones do too. */
     bool is_summand = metric_text(measure_find(metric), METRIC_PART_OF) != NULL;

@@ -62,7 +62,6 @@ char *differences_verdict_text(const DifferenceTable *content, RowPair rows, Dec
 int differences_order(const Samples *samples, RowPair one, RowPair other);
 
 bool differences_key_concerns(const Samples *samples, RowPair rows, guint key);
-bool quantity_has_direction(const ComparedQuantity *quantity);
 
 /* ---- differences_in_time.c ---- */
 

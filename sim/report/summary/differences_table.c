@@ -35,12 +35,6 @@ int differences_order(const Samples *samples, RowPair one, RowPair other)
     return (one.base.point > other.base.point) - (one.base.point < other.base.point);
 }
 
-bool quantity_has_direction(const ComparedQuantity *quantity)
-{
-    const MetricName *declared = measure_find(quantity->metric);
-    return declared && declared->better != BETTER_NEITHER;
-}
-
 /* ---- names ---- */
 
 /* The name of a row's variant, or its value of the compared key.  Free it. */
@@ -145,7 +139,7 @@ static void add_number_columns(Table *table, const DifferenceTable *content, Col
 static const char *verdict_heading(const DifferenceTable *content)
 {
     const ComparedQuantity *first = content->quantities->pdata[0];
-    if (!quantity_has_direction(first))
+    if (measure_better(first->metric) == BETTER_NEITHER)
         return "higher";
     return content->quantities->len == 1 && measure_is_pooled(first->metric) ? "cheaper" : "better";
 }

@@ -201,8 +201,8 @@ static char *value_at(const Sentence *sentence, const Stretch *stretch, guint go
     const Expect *expect = goal_at(sentence, goal);
     RowId row = series_row(stretch->out->series, index);
     RowVerdict verdict = goal_verdict_at(stretch, expect, index);
-    if (names_share(sentence, stretch))
-        return goal_share_text(expect, verdict.judged.value);
+    if (names_share(sentence, stretch) && !isnan(verdict.judged.value))
+        return goal_share_text(expect, &verdict);
 
     double value = verdict.observed.value;
     guint marks = cell_beside_goal(sentence->samples, row.variant, row.point, verdict.metric).marks;

@@ -173,8 +173,8 @@ static void add_list(Listing *listing, const char *title, const GArray *metrics,
 /* True if all runs of all rows have one value, which no mark qualifies. */
 static bool is_constant(const Samples *samples, guint metric)
 {
-    double least, most;
-    if (!samples_extremes(samples, metric, &least, &most) || least != most)
+    Range means = samples_range(samples, samples_metric(samples, metric));
+    if (means.min != means.max)
         return false;
 
     FOR_ROWS (row, samples) {

@@ -4,6 +4,7 @@
 
 #include "core/metric_text.h"
 #include "report/judge/interruption.h"
+#include "report/judge/survivor_bias.h"
 #include "report/stored/headline.h"
 #include "report/stored/latencies.h"
 #include "report/stored/settings.h"
@@ -156,7 +157,9 @@ static void add_further_table(TableBuilder *builder)
     bool had_answers = builder->columns->len > 0;
     g_ptr_array_set_size(builder->columns, 0); /* the first table has them */
 
-    bool has_stayed = !headline_fails_in_mid_stream(builder->samples) && notes_need_stayed(builder->samples);
+    const double least_shown = 0.01;
+    bool has_stayed =
+        !headline_fails_in_mid_stream(builder->samples) && late_crash_effect(builder->samples) >= least_shown;
     if (has_stayed)
         builder_add(builder, "delivery_ratio_stayed", 0);
     builder_add_group(builder, SUMMARY_IF_MEASURED);

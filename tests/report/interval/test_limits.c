@@ -8,11 +8,9 @@
 #define CALLS(waited, p50, p99) \
     CLIENT "rpc_waited_share: " #waited "; completion_p50_ms: " #p50 "; completion_p99_ms: " #p99
 
-static GArray *values_of(const void *data, const char *metric)
+static SampleSums sums_of(const void *samples, const char *metric)
 {
-    const Samples *samples = data;
-    int index = samples_find(samples->metrics, metric);
-    return index < 0 ? g_array_new(FALSE, FALSE, sizeof(Sample)) : samples_runs(samples, 0, 0, (guint)index);
+    return samples_sums(samples, (RowId){ 0, 0 }, metric);
 }
 
 /* Timeouts need a factor of 2, and busy queues a factor of 4. */
@@ -28,7 +26,7 @@ static void busy_queues_need_a_larger_margin(void)
     };
     EACH_ROW (row, rows) {
         g_autoptr(Samples) samples = invent(row->results);
-        RunSet runs = { .setting = settings_of(samples, 0, 0), .count = 1, .values_of = values_of, .data = samples };
+        RunSet runs = { .setting = settings_of(samples, 0, 0), .count = 1, .sums_of = sums_of, .data = samples };
         g_assert_cmpint(timeouts_are_far(&runs), ==, row->are_far);
         g_assert_cmpint(servers_are_idle(&runs), ==, row->are_idle);
         g_assert_cmpint(queues_have_room(&runs), ==, row->have_room);

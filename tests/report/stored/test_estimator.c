@@ -3,7 +3,10 @@
 #include "report/stored/estimator.h"
 
 #include "report/invented.h"
+#include "report/stored/row_pair.h"
 #include "report/stored/validity.h"
+
+static const RowPair second_minus_first = { { 1, 0 }, { 0, 0 } }, first_minus_second = { { 0, 0 }, { 1, 0 } };
 
 #define T_2 4.302653 /* Student's t for 95 % and two degrees of freedom */
 
@@ -69,8 +72,8 @@ static void a_constant_ratio_leaves_the_other_its_interval(void)
         invent("delivery_ratio: 90/90*4; publications: 9*4; row b; delivery_ratio: 80/90 81/90*2 82/90; "
                "publications: 9*4; [protocol]; kind = flood; [failure f]; kind = crash; count = 1");
     Estimate own = samples_named(samples, 1, 0, "delivery_ratio");
-    Estimate lead = samples_difference(samples, DIFFERENCE_REPORTED, 0, 1, 0, 0).paired.difference;
-    Estimate lag = samples_difference(samples, DIFFERENCE_REPORTED, 1, 0, 0, 0).paired.difference;
+    Estimate lead = row_pair_difference(samples, DIFFERENCE_REPORTED, first_minus_second, 0).paired.difference;
+    Estimate lag = row_pair_difference(samples, DIFFERENCE_REPORTED, second_minus_first, 0).paired.difference;
 
     /* Student's t is 3.182446 for three degrees of freedom. */
     double half_width = 3.182446 * sqrt(2.0 / 3) / 90 / 2;
@@ -85,7 +88,7 @@ static void a_difference_uses_the_pairs(void)
 {
     g_autoptr(Samples) samples = invent("messages: 10 - 20 500 30; row b; messages: 19 700 30 - 41 900");
     guint metric = (guint)samples_find(samples->metrics, "messages");
-    Difference found = samples_difference(samples, DIFFERENCE_REPORTED, 1, 0, 0, metric);
+    Difference found = row_pair_difference(samples, DIFFERENCE_REPORTED, second_minus_first, metric);
     g_assert_cmpfloat(found.base.value, ==, 20);
     g_assert_cmpfloat(found.other.value, ==, 30);
     g_assert_cmpfloat_with_epsilon(found.paired.difference.low, 10 - T_2 / sqrt(3), 1e-5);
@@ -113,9 +116,9 @@ static void costs_are_pooled(void)
         invent("bytes_per_byte: 1/1*3; row b; bytes_per_byte: 2/1 4/1 18/4; hops_mean: 2/1 12/3;"
                "row c; bytes_per_byte: 2/1 2/1 6/0");
     guint metric = (guint)samples_find(samples->metrics, "bytes_per_byte");
-    Estimate pooled = samples_difference(samples, DIFFERENCE_REPORTED, 1, 0, 0, metric).paired.difference;
-    Estimate reverse = samples_difference(samples, DIFFERENCE_REPORTED, 0, 1, 0, metric).paired.difference;
-    Estimate of_means = samples_difference(samples, DIFFERENCE_OF_MEANS, 1, 0, 0, metric).paired.difference;
+    Estimate pooled = row_pair_difference(samples, DIFFERENCE_REPORTED, second_minus_first, metric).paired.difference;
+    Estimate reverse = row_pair_difference(samples, DIFFERENCE_REPORTED, first_minus_second, metric).paired.difference;
+    Estimate of_means = row_pair_difference(samples, DIFFERENCE_OF_MEANS, second_minus_first, metric).paired.difference;
     g_assert_cmpfloat_with_epsilon(pooled.high, 3 + T_2 / sqrt(3), 1e-5);
     g_assert_cmpfloat_with_epsilon(reverse.value, -3, 1e-9);
     g_assert_cmpfloat_with_epsilon(of_means.value, 2.5, 1e-9);
@@ -222,8 +225,8 @@ static void precision_can_hide_a_paired_difference(void)
     g_autoptr(Samples) fixed = invent("messages: 40 50 60; row b; messages: 41.5 52 62.5 22 82");
     g_autoptr(Samples) precise =
         invent("messages: 40 50 60; row b; messages: 41.5 52 62.5 22 82; [scenario]; precision = 5 %");
-    Paired pairs = samples_difference(fixed, DIFFERENCE_REPORTED, 1, 0, 0, 0).paired;
-    Paired all = samples_difference(precise, DIFFERENCE_REPORTED, 1, 0, 0, 0).paired;
+    Paired pairs = row_pair_difference(fixed, DIFFERENCE_REPORTED, second_minus_first, 0).paired;
+    Paired all = row_pair_difference(precise, DIFFERENCE_REPORTED, second_minus_first, 0).paired;
     g_assert_cmpfloat_with_epsilon(pairs.difference.low, 2 - T_2 * 0.5 / sqrt(3), 1e-5);
     g_assert_true(pairs.p < 0.05 && all.p > 0.05);
 

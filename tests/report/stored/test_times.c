@@ -70,8 +70,8 @@ static void a_period_can_lack_its_end(void)
     };
     EACH_ROW (row, rows) {
         g_autoptr(Samples) samples = invent_last_row(row->results);
-        RunOfRow run = { samples, last_row, 0 };
-        g_assert_cmpint(time_lacks_end(row->metric, metric_in_stored_run, &run), ==, row->holds);
+        RunsOfRow run = { samples, last_row, 0 };
+        g_assert_cmpint(time_lacks_end(row->metric, run), ==, row->holds);
     }
 }
 
