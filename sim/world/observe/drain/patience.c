@@ -83,6 +83,14 @@ SimTime repair_patience(const World *world)
     return patience;
 }
 
+SimTime catch_up_patience(const World *world)
+{
+    const Scenario *scenario = world->scenario;
+    if (protocol_has_trait(scenario, TRAIT_CATCHES_UP) || registry_is_added(scenario->protocol.variant))
+        return repair_patience(world);
+    return patience_for(slowest_of_protocol(scenario, is_wait_or_period));
+}
+
 typedef struct {
     const LastingFailures *failures;
     const GArray *sources; /* of NodeId, each once */

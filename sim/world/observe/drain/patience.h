@@ -14,6 +14,10 @@ SimTime protocol_patience(const World *world);
 /* From all timers of the protocol, the overlay and the connections, because a repair can wait for any of them. */
 SimTime repair_patience(const World *world);
 
+/* After a restart.  A protocol that does not catch up gives the node only what is still spreading, so it does not wait
+ * for the overlay. */
+SimTime catch_up_patience(const World *world);
+
 /* True for the built-in protocol `tree` with `repair` and `recover`. */
 bool tree_fetches_from_new_parents(const Scenario *scenario);
 

@@ -27,6 +27,13 @@ for what, text, deliveries, is_final in CASES:
     equal((ratio, metrics(text + "[scenario] drain = 5 min")["delivery_ratio"]), (deliveries / 20,) * 2,
           f"{what}: the deliveries")
 
+PLUMTREE = ("[overlay] kind = hyparview; nodes = 8; [protocol] kind = plumtree; keep = 1 min; "
+            "[failure f] kind = crash; nodes = 2; at = 2500 ms; recover-after = 5 s")
+rows = run(scenario(PLUMTREE), "-j", 1)
+equal(rows("SELECT tries FROM run_length"), [(1,)], "a protocol that does not catch up awaits no timer of its overlay")
+equal(rows("SELECT value FROM metric WHERE name = 'caught_up_ratio'")[0][0],
+      metrics(PLUMTREE + "[scenario] drain = 5 min")["caught_up_ratio"], "and fills as many gaps as in a long run")
+
 notes = str(run(scenario(PULL + CRASH + "; recover-after = 350 d; [protocol] period = 100 ms"), "-j", 1)(
     "SELECT text FROM remark"))
 check("exceeds the limits" in notes, "a wait beyond the limit on events keeps its note", notes)
