@@ -7,27 +7,37 @@
 
 enum { MAX_OBJECTS = 8 }; /* so many accounts, and so many sections per metric, have a series of their own */
 
+/* The series to which a reading adds.  The result owns the names, which are made at the first reading. */
+typedef struct {
+    const char *total;
+    const char *own; /* may be NULL */
+} SeriesNames;
+
 typedef struct {
     SeriesSource source;
+    SeriesNames names;
     bool has_own_series;
     double previous; /* the reading of a counter at the last sample */
 } Probe;
 
 struct ModelSeries {
-    GArray *probes;  /* Probe */
-    SimTime sampled; /* scenario time of the last sample */
+    GArray *probes;   /* Probe */
+    GArray *accounts; /* SeriesNames, by the index of the account */
+    SimTime sampled;  /* scenario time of the last sample */
 };
 
 ModelSeries *model_series_new(void)
 {
     ModelSeries *series = g_new0(ModelSeries, 1);
     series->probes = g_array_new(FALSE, FALSE, sizeof(Probe));
+    series->accounts = g_array_new(FALSE, TRUE, sizeof(SeriesNames));
     return series;
 }
 
 void model_series_free(ModelSeries *series)
 {
     g_array_unref(series->probes);
+    g_array_unref(series->accounts);
     g_free(series);
 }
 
@@ -48,11 +58,18 @@ void model_series_add(ModelSeries *series, const SeriesSource *source)
     g_array_append_val(series->probes, probe);
 }
 
+/* `object` may be NULL. */
+static SeriesNames names_of(World *world, const char *metric, const char *object)
+{
+    g_autofree char *own = object ? g_strdup_printf("%s[%s]", metric, object) : NULL;
+    return (SeriesNames){ result_text(world->result, metric), result_text(world->result, own) };
+}
+
 /* Adds to the point of the series `name` that this sample has among the rows from `first` on. */
 static void point_add(World *world, guint first, const char *name, double value)
 {
     GArray *rows = world->result->series;
-    SeriesRow row = { result_text(world->result, name), scenario_seconds(world, world->now), 0 };
+    SeriesRow row = { name, scenario_seconds(world, world->now), 0 };
     guint i = first;
     while (i < rows->len && g_array_index(rows, SeriesRow, i).name != row.name)
         i++;
@@ -62,22 +79,19 @@ static void point_add(World *world, guint first, const char *name, double value)
     g_array_index(rows, SeriesRow, i).value += value;
 }
 
-/* Adds to the total, and to the series of `object` unless that is NULL. */
-static void points_add(World *world, guint first, const char *metric, const char *object, double value)
+static void points_add(World *world, guint first, const SeriesNames *names, double value)
 {
-    point_add(world, first, metric, value);
-    if (!object)
-        return;
-
-    g_autofree char *name = g_strdup_printf("%s[%s]", metric, object);
-    point_add(world, first, name, value);
+    point_add(world, first, names->total, value);
+    if (names->own)
+        point_add(world, first, names->own, value);
 }
 
 static void accounts_sample(World *world, guint first)
 {
     Ipc *ipc = world->models->ipc;
+    GArray *all_names = g_array_set_size(world->models->series->accounts, ipc_account_count(ipc));
     double waiting = 0, balance = 0;
-    for (unsigned i = 0, count = ipc_account_count(ipc); i < count; i++) {
+    for (unsigned i = 0, count = all_names->len; i < count; i++) {
         const Account *account = ipc_account_at(ipc, i);
         bool is_of_calls = g_str_equal(account->model, RPC_ACCOUNTS);
         balance += (double)account_balance(account);
@@ -87,10 +101,15 @@ static void accounts_sample(World *world, guint first)
         if (i >= MAX_OBJECTS && i + 1 < count && g_str_equal(account->model, ipc_account_at(ipc, i + 1)->model))
             continue;
 
-        g_autofree char *metric = g_strdelimit(g_strconcat(account->model, "_queued", NULL), "-", '_');
-        points_add(world, first, metric, i < MAX_OBJECTS ? account->object : NULL, waiting);
+        SeriesNames *names = &g_array_index(all_names, SeriesNames, i);
+        if (!names->total) {
+            g_autofree char *metric = g_strdelimit(g_strconcat(account->model, "_queued", NULL), "-", '_');
+            *names = names_of(world, metric, i < MAX_OBJECTS ? account->object : NULL);
+        }
+
+        points_add(world, first, names, waiting);
         if (is_of_calls) /* these accounts also have the replies, whose calls are still open */
-            point_add(world, first, "rpc_replies_in_flight", balance - waiting);
+            point_add(world, first, result_text(world->result, "rpc_replies_in_flight"), balance - waiting);
         waiting = balance = 0;
     }
 }
@@ -108,7 +127,9 @@ static void probe_sample(World *world, guint first, Probe *probe, SimTime step)
         probe->previous = reading;
     }
 
-    points_add(world, first, source->metric, probe->has_own_series ? source->section : NULL, value);
+    if (!probe->names.total)
+        probe->names = names_of(world, source->metric, probe->has_own_series ? source->section : NULL);
+    points_add(world, first, &probe->names, value);
 }
 
 void models_sample(World *world)
