@@ -61,9 +61,23 @@ static bool change_may_be_chance(const Course *course, guint first, guint last)
     return finding.decision.obstacle == OBSTACLE_NONE && !finding_excludes_zero(&finding);
 }
 
+/* Doubts a claim on the series, at the places i with chosen[i]; `chosen` may be NULL. */
+static void doubt(const Course *course, const char *claim, const bool *chosen)
+{
+    g_autoptr(GString) what = g_string_new(claim);
+    if (course->out.study->series->len > 1)
+        g_string_append_printf(what, " %s %s", chosen ? "for" : "of", course->out.series->name);
+    if (chosen)
+        series_append_places(&(SeriesText){ course->out.study, course->out.series, what, true }, chosen);
+
+    g_autofree char *subject = answer_subject_name(course->overview, course->column);
+    doubts_add(course->doubts, what->str, subject);
+}
+
 /* `first` and `last` are the outermost rows that have a number.  With `are_tied`, the stricter test of the best setting
- * cannot tell them apart.  With `turns`, the best value is between them, which "rises" or "falls" would hide. */
-static void append_ends(Course *course, guint first, guint last, bool are_tied, bool turns)
+ * cannot tell them apart.  With `turns`, the best value is between them, which "rises" or "falls" would hide.  Returns
+ * true if the change may be chance. */
+static bool append_ends(Course *course, guint first, guint last, bool are_tied, bool turns)
 {
     guint count = course->out.series->rows->len;
     if (is_level(course, first, last)) {
@@ -71,7 +85,7 @@ static void append_ends(Course *course, guint first, guint last, bool are_tied, 
         append_end(course, is_whole ? "stays at" : "is", first, first);
         if (!is_whole)
             series_append_stretch(&course->out, first, last + 1);
-        return;
+        return false;
     }
 
     double change = number_at(course, last) - number_at(course, first);
@@ -85,12 +99,7 @@ static void append_ends(Course *course, guint first, guint last, bool are_tied, 
     const char *verb = change > 0 ? "rises from" : "falls from";
     append_end(course, has_direction ? verb : "goes from", first, 0);
     append_end(course, " to", last, count - 1);
-
-    bool is_alone = course->out.study->series->len == 1;
-    g_autofree char *what = g_strconcat("the change", is_alone ? NULL : " of ", course->out.series->name, NULL);
-    g_autofree char *subject = answer_subject_name(course->overview, course->column);
-    if (is_doubtful)
-        doubts_add(course->doubts, what, subject);
+    return is_doubtful;
 }
 
 /* Says where the column has no number, with the reason of each stretch. */
@@ -178,12 +187,8 @@ static void append_best(Course *course, const Best *best)
     series_append_places(&course->out, best->is_equal);
     if (best->is_inside)
         g_string_append_printf(course->out.text, " (%s)", value);
-
-    if (best->has_tie) {
-        g_string_append_c(course->out.text, ';');
-        series_append_places(&course->out, best->is_tied);
-        g_string_append(course->out.text, ", not proven worse than the best");
-    }
+    if (best->has_tie)
+        doubt(course, "the difference from the best", best->is_tied);
 }
 
 /* Says where a value that looks better comes from failed calls or messages. */
@@ -261,8 +266,11 @@ static bool append_values(Course *course, bool names_best_end)
         append_best(course, &best);
         g_string_append(course->out.text, "; ");
     }
-    if (first < end)
-        append_ends(course, first, end - 1, has_best && (is_tied[first] || is_tied[end - 1]), turns);
+
+    /* The doubt about the best value covers an end that is tied with it. */
+    bool has_tied_end = has_best && (is_tied[first] || is_tied[end - 1]);
+    if (first < end && append_ends(course, first, end - 1, has_tied_end, turns) && !(has_tied_end && names_best_end))
+        doubt(course, "the change", NULL);
     if (has_best && !turns && names_best_end)
         append_best(course, &best);
     if (has_best && best.passes_over_some)

@@ -9,6 +9,7 @@ CONDITIONS = ("Source", "Overload", "Backlog", "Unequal", "Workloads", "Deadline
 RANKED = "(?:The answer|Other results|With .*), the best first:"
 SINGLE = r"((?:By|.*, by) .*? from .*? to .*?|The goals? .*): (.*)\."
 PLACES = r"(?:throughout|(?:at|from|up to|down to) (?:[^;,()]|, (?=[\df]|at ))*)"
+TIES = "the difference from the best"
 
 Answer = collections.namedtuple("Answer", "table points blocks conditions text")
 Point = collections.namedtuple("Point", "title lines")  # a line for each column, with all variants
@@ -44,8 +45,8 @@ def block_of(title, lines, text):
     block = Block(title, {}, [], {})
     changes = [what for what, labels in doubts_of(text) if any(title.startswith(f"{label},") for label in labels)]
     for name, line in lines.items():
-        block.lines[name] = with_doubts(line,
-                                        [what for what in changes if what == f"the change{name and ' of ' + name}"])
+        own = rf"the change{name and ' of ' + re.escape(name)}|{TIES}{name and ' for ' + re.escape(name)}( {PLACES})?"
+        block.lines[name] = with_doubts(line, [what for what in changes if re.fullmatch(own, what)])
         for what, _ in doubts_of(text):
             if found := re.fullmatch(rf"the verdict{name and ' on ' + re.escape(name)}(?: ({PLACES}))?", what):
                 block.unproven[name] = found[1] or ""

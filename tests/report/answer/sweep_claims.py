@@ -10,7 +10,7 @@ import re
 
 from by_hand import scenario
 from document_reader import NUMBER
-from report.answer.answer_reader import PLACES, places
+from report.answer.answer_reader import PLACES, TIES, places
 
 Key = collections.namedtuple("Key", "values unit is_design pattern")
 KEYS = {"protocol.fanout": Key((1, 2, 3, 4, 5), "", True, r"fanout = (\d+)"),
@@ -115,8 +115,8 @@ def leaders(block, study):
 
 def best_places(line, study):
     """Returns the places of the best value, and those that are not proven worse."""
-    best = re.search(rf"best ({PLACES})", line)
-    ties = re.search(rf"; ({PLACES}), not proven worse", line)
+    best = re.search(rf"best ({PLACES})", line.partition(" Not proven")[0])
+    ties = re.search(rf"{TIES}(?: for .*?)? ({PLACES})\.$", line)
     return [places(found[1], study.values) if found else [] for found in (best, ties)]
 
 

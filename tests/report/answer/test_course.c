@@ -96,7 +96,7 @@ static void a_design_always_has_its_best_setting(void)
         { LATENCY FANOUTS(MEAN(10), MEAN(30), MEAN(10)), "*; best at fanout 1 and 3." },
         { LATENCY FANOUTS(MEAN(10), MEAN(10), MEAN(10)), "*: stays at 10.0 ms." },
         { LATENCY FANOUTS(ABOUT_90, ABOUT_22, ABOUT_20),
-          "*: falls from 90.0 ms to 20.0 ms; best at fanout 3; at 2, not proven worse than the best." },
+          "*: falls from 90.0 ms to 20.0 ms; best at fanout 3. Not proven: the difference from the best at 2 in *" },
         { LATENCY FANOUTS(STARRED(5), MEAN(20), MEAN(10)), "*; of the comparable values, best at fanout 3." },
         { LATENCY FANOUTS(STARRED(10), MEAN(20), MEAN(10)), "*; of the comparable values, best at fanout 3." },
         { LATENCY FANOUTS(STARRED(50), MEAN(20), MEAN(10)), "* to 10.0 ms; best at fanout 3." },
@@ -107,9 +107,9 @@ static void a_design_always_has_its_best_setting(void)
 
         /* The differences 3, 4 and 6 give t = 4.9 and p = 0.04, which does not survive the correction for two tests. */
         { LATENCY FANOUTS(ABOUT_20, ABOUT_22, "latency_mean_ms: 13 24 36"),
-          "*; best at fanout 1; * Not proven: the change *" },
+          "*: goes from *; best at fanout 1. Not proven: the difference from the best *" },
         { LATENCY FANOUTS("latency_mean_ms: 13 24 36", ABOUT_22, ABOUT_20),
-          "*; best at fanout 3; * Not proven: the change *" },
+          "*: goes from *; best at fanout 3. Not proven: the difference from the best *" },
         { LATENCY NODES(ABOUT_20, ABOUT_22, "latency_mean_ms: 13 24 36"), "*: rises from 20.0 ms to 24.3 ms." },
     };
     EACH_ROW (row, rows)
@@ -145,7 +145,8 @@ static void the_test_of_a_setting_counts_all_other_rows(void)
 #define TWICE(first, second) \
     LATENCY GOSSIP FANOUT(a, 1) first FANOUT(a, 2) second FANOUT(b, 1) first FANOUT(b, 2) second
     static const Described rows[] = {
-        { TWICE(ABOUT_20, "latency_mean_ms: 13 24 36"), "*; best at fanout 1; at 2, not proven worse than the best *" },
+        { TWICE(ABOUT_20, "latency_mean_ms: 13 24 36"),
+          "*; best at fanout 1 Not proven: the difference from the best for a at 2 in *" },
         { TWICE(ABOUT_20, "latency_mean_ms: 14 25 36"), "* b rises from 20.0 ms to 25.0 ms; best at fanout 1" },
         { TWICE("latency_mean_ms: 1 1" EXACT, "latency_mean_ms: 2 2" EXACT), "* b rises *; best at fanout 1" },
     };

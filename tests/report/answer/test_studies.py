@@ -123,8 +123,8 @@ def swept_values():
     equal(course(tree.replace("2 Mbit/s", "unlimited")), "falls from 120 ms to 10.0 ms; best at children = 12",
           "or at one of them")
 
-    has(read(markdown("close-second")).blocks[0].lines[""], "best.* at neighbors = [67].*; at [67], not proven worse",
-        "a close second is named")
+    has(read(markdown("close-second")).blocks[0].lines[""],
+        "best.* at neighbors = [67].* Not proven: the difference from the best at [67]", "a close second is named")
     answer = read(other_markdown("close-second", "3, 6, 7", "3, 6, 7, 8"))
     line = answer.blocks[0].lines[""]
     check("best at neighbors = 8" in line and not any(row[1] in line for row in answer.table.rows[1:3]),

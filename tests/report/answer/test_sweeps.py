@@ -66,10 +66,11 @@ def check_ends(line, results, along):
     elif low != high:
         best, ties = best_places(line, results.study)
         ends = {min(along), max(along)}
-        is_sure = (results.beats(first, last) or results.beats(last, first)) and not (ends & {*best} and ends & {*ties})
+        are_tied = bool(ends & {*best} and ends & {*ties})
+        is_sure = (results.beats(first, last) or results.beats(last, first)) and not are_tied
         seen[verb] += 1
         assert verb == ("goes" if not is_sure else "rises" if sum(last) > sum(first) else "falls")
-        assert (verb == "goes") == ("Not proven" in line)
+        assert ("Not proven: the change" in line) == (verb == "goes" and not are_tied)
 
 
 def check_best(line, results, along):
