@@ -154,12 +154,13 @@ if SLOW:
     covered = sum(covers(one, 0.99) and width(one) < 0.02 for one in experiments("delivery_ratio") if one["n"] == 10)
     check(covered >= 180, f"{covered} of 200 narrow intervals contain 0.99")
 
-IDLE_KEYS = ("", "overlay.join = 0 s", "protocol.buffer = 64", "failure.f.kind = loss; failure.f.loss = 0 %",
+IDLE_KEYS = ("", "overlay.join = 0 s", "protocol.buffer = 64", "network.queue = 1 kB", "protocol.buffer = 1",
+             "failure.f.kind = loss; failure.f.loss = 0 %",
              "failure.f.kind = crash; failure.f.count = 1; failure.f.at = 1 h")
 use("drain = 1 s; [network]; latency = 10 ms; loss = 1 %; [overlay]; kind = kary-tree; arity = 3; nodes = 13; "
     f"[protocol]; kind = tree; {STREAM}200" + "".join(f"; [variant v{i}]; {keys}" for i, keys in enumerate(IDLE_KEYS)))
 intervals = [row["metrics"]["delivery_ratio"]["ci95"] for row in ask("run", "s.ini", "--fresh", "-j", 1)["variants"]]
-check(intervals == intervals[:1] * len(IDLE_KEYS), "defaults and idle failures change no interval", intervals)
+check(intervals == intervals[:1] * len(IDLE_KEYS), "defaults, idle limits and idle failures change no interval", intervals)
 
 # A publication stops if none of the source's neighbors forwards it.  This seed has no such publication.
 use("[network]; latency = uniform(10 ms, 100 ms); [workload news]; kind = publish; [overlay]; kind = k-out; "

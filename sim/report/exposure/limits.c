@@ -6,6 +6,7 @@
 #include "report/format/measure.h"
 #include "report/exposure/chance.h"
 #include "report/exposure/drawn_values.h"
+#include "scenario/own/time_metrics.h"
 
 #define SAFETY_FACTOR 2
 
@@ -15,6 +16,9 @@
 /* With exponential times, this is also the utilization of one server.  Above it, retransmissions can keep a queue full
  * once chance has filled it. */
 #define FEW_CALLS_WAIT (1.0 / 3)
+
+/* At 80 % load, the interval alone proves a limit 5 % below the p99 in 30 % of the samples of 4,000 calls. */
+#define CALLS_FOR_BUSY_TAIL 20000.0
 
 /* Returns the copies that were not duplicates, per delivery.  It exceeds 1 if copies came after the deadline, went to
  * relays that are no members, or were parts of a publication. */
@@ -116,6 +120,16 @@ bool queues_have_room(const RunSet *runs)
 {
     double timeout = shortest_timeout(runs->setting, true) * SAFETY_FACTOR / QUEUE_SAFETY_FACTOR;
     return completes_within(runs, "completion_p99_ms", timeout) || servers_are_idle(runs);
+}
+
+double runs_for_busy_tail(const RunSet *runs, const char *metric, double limit)
+{
+    const double lowest_level = 0.9;
+    SampleSums waited = runs_total(runs, "rpc_waited_share");
+    bool is_near = limit < SAFETY_FACTOR * runs_total(runs, metric).max;
+    if (!(percentile_level(measure_find(metric)) >= lowest_level && is_near && waited.max > FEW_CALLS_WAIT))
+        return 0;
+    return ceil(CALLS_FOR_BUSY_TAIL * waited.count / fmax(waited.denominator, 1));
 }
 
 /* ---- upper bounds of the demand, in the unit of the limit ---- */

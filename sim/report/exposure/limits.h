@@ -26,3 +26,6 @@ bool servers_are_idle(const RunSet *runs);
 
 /* True if the servers are idle in this sense, or 99 % took at most a quarter of the shortest timeout. */
 bool queues_have_room(const RunSet *runs);
+
+/* At a busy server, a few long queues decide a high percentile.  Returns the runs that a near limit on it needs, or 0. */
+double runs_for_busy_tail(const RunSet *runs, const char *metric, double limit);

@@ -8,6 +8,7 @@
 #include "report/setup/setup.h"
 #include "report/setup/setup_words.h"
 #include "report/format/value.h"
+#include "report/stored/ignored_keys.h"
 #include "report/stored/row_pair.h"
 #include "report/stored/sweep.h"
 #include "scenario/differences.h"
@@ -199,14 +200,8 @@ VariantLines variant_lines_new(const Description *setup);
 void variant_lines_clear(VariantLines *lines);
 G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(VariantLines, variant_lines_clear)
 
-/* Returns NULL if the results have stored none. */
-const VariantPhrases *variant_phrases(const Samples *samples, guint variant);
-
 /* True if a phrase is from KEY_CONTRASTS, and describes a key that the variant has written. */
 bool contrast_is_written(const Ini *settings, const Phrase *phrase);
-
-/* True if a written key has no effect in a variant.  Results before 1.3.0 have not stored this. */
-bool variant_ignores(const Samples *samples, guint variant, const char *section, const char *key);
 
 /* ---- caption_limits.c ---- */
 

@@ -37,22 +37,6 @@ typedef struct {
     GHashTable *told;    /* set of the keys, such as "overlay.arity", whose values an item tells */
 } Line;
 
-const VariantPhrases *variant_phrases(const Samples *samples, guint variant)
-{
-    if (!samples->descriptions) {
-        g_autofree char *json = database_meta(samples->db, META_PHRASES);
-        ((Samples *)samples)->descriptions = phrases_parse(json);
-    }
-    return g_hash_table_lookup(samples->descriptions, samples_variant(samples, variant));
-}
-
-bool variant_ignores(const Samples *samples, guint variant, const char *section, const char *key)
-{
-    const VariantPhrases *all = variant_phrases(samples, variant);
-    g_autofree char *path = g_strconcat(section, ".", key, NULL);
-    return all && g_hash_table_contains(all->idle, path);
-}
-
 bool contrast_is_written(const Ini *settings, const Phrase *phrase)
 {
     const Entry *entry = settings_entry(settings, phrase->section, phrase->contrast);

@@ -10,6 +10,7 @@
 #include "core/units.h"
 #include "experiment/database/old_defaults.h"
 #include "experiment/meta.h"
+#include "report/stored/ignored_keys.h"
 #include "report/stored/joined.h"
 #include "scenario/differences.h"
 #include "scenario/layers.h"
@@ -165,6 +166,43 @@ const Ini *settings_of(const Samples *samples, guint variant, guint point)
         g_hash_table_insert(samples->settings->rows, g_memdup2(&row, sizeof row), merged);
     }
     return merged;
+}
+
+const VariantPhrases *variant_phrases(const Samples *samples, guint variant)
+{
+    if (!samples->descriptions) {
+        g_autofree char *json = database_meta(samples->db, META_PHRASES);
+        ((Samples *)samples)->descriptions = phrases_parse(json);
+    }
+    return g_hash_table_lookup(samples->descriptions, samples_variant(samples, variant));
+}
+
+bool variant_ignores(const Samples *samples, guint variant, const char *section, const char *key)
+{
+    const VariantPhrases *all = variant_phrases(samples, variant);
+    g_autofree char *path = g_strconcat(section, ".", key, NULL);
+    return all && g_hash_table_contains(all->idle, path);
+}
+
+const Ini *settings_in_effect(const Samples *samples, guint variant, guint point)
+{
+    const VariantPhrases *all = variant_phrases(samples, variant);
+    if (!all || !g_hash_table_size(all->idle))
+        return settings_of(samples, variant, point);
+
+    g_autofree char *request = g_strdup_printf("in effect %u %u", variant, point);
+    Ini *merged = g_hash_table_lookup(samples->settings->cache, request);
+    if (merged)
+        return merged;
+
+    merged = merge(samples->settings, samples_variant(samples, variant), samples_point(samples, point));
+    for (guint s = 0; s < merged->sections->len; s++) {
+        const Section *section = merged->sections->pdata[s];
+        for (guint i = section->entries->len; i-- > 0;)
+            if (variant_ignores(samples, variant, section->title, g_array_index(section->entries, Entry, i).key))
+                g_array_remove_index(section->entries, i);
+    }
+    return remember(samples, request, merged);
 }
 
 const char *settings_of_experiment(const Samples *samples, const char *key)

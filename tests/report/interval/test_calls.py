@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The interval of a share of calls counts calls as trials, unless one draw can decide a run."""
 import csv
+import json
 
 from lab import banyan, check, end, near, text, write
 
@@ -70,7 +71,24 @@ def pick_first():
     check((row["significant"], row["ci_low"]) == ("unknown", ""), "or called significant", row)
 
 
+def busy_server():
+    """At 80 % load, the p99 of an M/M/1 queue is ln(100) * 10 ms / 0.2 = 230 ms, and the network adds 20 ms."""
+    def proves(changes, limit, seed=1):
+        goal = f"[expect e]; metric = completion_p99_ms; op = le; value = {limit} ms; "
+        patient = "rpc-client.c.deadline = 60 s; rpc-client.c.retry-interval = 60 s; "
+        shown = banyan("run", study(patient + changes, goal), "-o", "out", "--fresh", "-j", 1, "--seed", seed,
+                       "--format=json").stdout
+        return json.loads(shown)["expectations"][0]["proven"]
+
+    busy = "rpc.api.service-time = exponential(10 ms); rpc-client.c.arrivals = exponential(12.5 ms)"
+    false_proofs = sum(proves(busy, 225, seed) for seed in range(1, 21))
+    check(false_proofs <= 2, "ten short runs of a busy server seldom prove a p99 that is 10 % too low", false_proofs)
+    check(proves(busy, 2000), "but they prove a far limit")
+    check(proves("", 50), "as do those of an idle server a near one")
+
+
 trials()
+busy_server()
 coverage()
 pick_first()
 end()
