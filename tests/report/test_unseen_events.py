@@ -160,7 +160,8 @@ IDLE_KEYS = ("", "overlay.join = 0 s", "protocol.buffer = 64", "network.queue = 
 use("drain = 1 s; [network]; latency = 10 ms; loss = 1 %; [overlay]; kind = kary-tree; arity = 3; nodes = 13; "
     f"[protocol]; kind = tree; {STREAM}200" + "".join(f"; [variant v{i}]; {keys}" for i, keys in enumerate(IDLE_KEYS)))
 intervals = [row["metrics"]["delivery_ratio"]["ci95"] for row in ask("run", "s.ini", "--fresh", "-j", 1)["variants"]]
-check(intervals == intervals[:1] * len(IDLE_KEYS), "defaults, idle limits and idle failures change no interval", intervals)
+check(intervals == intervals[:1] * len(IDLE_KEYS), "defaults, and idle limits or failures, change no interval",
+      intervals)
 
 # A publication stops if none of the source's neighbors forwards it.  This seed has no such publication.
 use("[network]; latency = uniform(10 ms, 100 ms); [workload news]; kind = publish; [overlay]; kind = k-out; "
