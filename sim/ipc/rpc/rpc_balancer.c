@@ -14,11 +14,6 @@ typedef struct {
     Random *random;
 } Candidates;
 
-static bool compares_load(const RpcBalancer *balancer)
-{
-    return balancer->rule == RPC_LEAST_REQUEST || balancer->rule == RPC_TWO_CHOICES;
-}
-
 void rpc_enable_balancer(RpcBalancer *balancer)
 {
     balancer->races = balancer->rule == RPC_PICK_FIRST;
@@ -26,7 +21,7 @@ void rpc_enable_balancer(RpcBalancer *balancer)
         balancer->races &= balancer->channels[i]->policy.transport == RPC_STREAM;
         balancer->channels[i]->balancer = balancer;
         balancer->channels[i]->position = i;
-        balancer->channels[i]->is_pooled = compares_load(balancer);
+        balancer->channels[i]->is_pooled = balancer->rule == RPC_LEAST_REQUEST || balancer->rule == RPC_TWO_CHOICES;
         balancer_update(balancer->channels[i]);
     }
 }
