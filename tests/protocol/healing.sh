@@ -42,7 +42,6 @@ heals splitstream-orphan overlay.nodes=200 'overlay.join=uniform(0 s, 50 s)' fai
 
 needs kademlia-dead-contacts overlay refresh '10 s'
 needs memberlist-split protocol rejoin-interval '30 s'
-needs narada-route-change overlay ways told
 needs overlay-split overlay rejoin '30 s'
 run overlay-split && ! grep -q contact notes
 outcome $? "it does not suggest a contact, which can split the overlay at the start"

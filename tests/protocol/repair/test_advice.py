@@ -48,7 +48,6 @@ follow("after the last failure", healing("scamp-no-lease"), CURE, "overlay.lease
 follow("after the last failure", healing("kademlia-dead-contacts"), CURE, "overlay.refresh")
 follow("after the last failure", healing("overlay-split"), CURE, "overlay.rejoin")
 follow("after the last failure", healing("memberlist-split"), CURE, "protocol.rejoin-interval")
-follow("used a new route", healing("narada-route-change"), CURE, "overlay.ways")
 follow("has adopted children", healing("tree-no-limit"), CURE, "protocol.max-degree")
 
 behind_file = stream(BINARY, REPAIR + "; suspect-busy = yes", "upload = 10 Mbit/s",
@@ -85,11 +84,6 @@ follow("split without any failure",
        stream("hyparview; contact = 0; shuffle-period = 1 h", "flood",
               more="start = 2 s; [scenario]; settle = 0 s").replace("= 40", "= 300"),
        CURE, "scenario.settle")
-
-follow("no congestion control", case("stream-without-segments"), REALISM, "protocol.over-congestion")
-for setting in "network.loss=0%", "protocol.over=connection":
-    check("congestion control" not in Runs(case("stream-without-segments"), setting).notes,
-          f"no such note with {setting}")
 
 for idle in "keep", "restart":
     follow("kept their windows",

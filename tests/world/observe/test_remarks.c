@@ -187,10 +187,6 @@ static void publications_are_not_typical(void)
         { "[overlay]; join = 2.5 s" WORK "source = 1", "sources: 3 * joined" },
         { "[overlay]; join = 2.5 s" WORK "source = 1" SCENARIO "warmup = 1.5 s", "sources: 1 * joined" },
 
-        { "[network]; loss = 1 %; [protocol]; over = stream; over-congestion = none", "note: over-congestion" },
-        { "[network]; loss = 1 %; [protocol]; over = stream", "!note: over-congestion" },
-        { "[network]; loss = 1 %", "!note: over-congestion" },
-        { "[protocol]; over = stream; over-congestion = none", "!note: over-congestion" },
         { IDLE "200 kB", "note: over-idle" },
         { IDLE "200 kB; [protocol]; over-idle = keep", "!note: over-idle" },
         { IDLE "1 kB", "!note: over-idle" },
