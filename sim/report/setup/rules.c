@@ -146,34 +146,14 @@ bool setup_transports_differ(const Samples *samples, const GArray *rows)
     return differ;
 }
 
-static bool sends_datagrams(const Description *setup, guint i)
-{
-    return transport_of(setup, i) == BY_DATAGRAMS;
-}
-
-static bool is_unmeasured(const Description *setup, guint i)
-{
-    return transport_of(setup, i) == 0;
-}
-
-typedef bool RowTest(const Description *setup, guint i);
-
-static guint count_rows(const Description *setup, RowTest *test)
-{
-    guint count = 0;
-    for (guint i = 0; i < setup->rows->len; i++)
-        count += test(setup, i);
-    return count;
-}
-
-/* Names the rows that pass a test, such as `"tree" and some rows of "mesh"`.  Free the text. */
-static char *rows_text(const Description *setup, RowTest *test)
+/* Names the rows with a communication model, such as `"tree" and some rows of "mesh"`.  Free the text. */
+static char *carried_rows_text(const Description *setup)
 {
     g_autoptr(GPtrArray) names = g_ptr_array_new_with_free_func(g_free);
     for (guint place = 0; place < setup->variants; place++) {
         guint passed = 0;
         for (guint i = place; i < setup->rows->len; i += setup->variants)
-            passed += test(setup, i);
+            passed += has_carrier(setup, i);
 
         g_autofree char *name = phrase_unbroken(samples_label(setup->samples, description_row(setup, place)->variant));
         g_autofree char *label = g_strdup_printf("\"%s\"", name);
@@ -187,38 +167,28 @@ static char *rows_text(const Description *setup, RowTest *test)
     return layout_list(names);
 }
 
-static void append_datagram_rows(GString *text, const Description *setup)
-{
-    if (!(setup->transports & BY_DATAGRAMS)) {
-        g_string_append(text, " Other messages are datagrams");
-    } else if (!count_rows(setup, is_unmeasured)) {
-        g_string_append(text, " The other rows send datagrams");
-    } else {
-        g_autofree char *rows = rows_text(setup, sends_datagrams);
-        g_string_append_printf(text, " Datagrams are used by %s", rows);
-    }
-}
-
+/* The set-up names the rows with connections. */
 static void explain_transport(const Description *setup, GPtrArray *footnotes)
 {
     bool has_several = (setup->transports & (setup->transports - 1)) != 0;
     if (!has_several)
         return;
 
-    g_autoptr(GString) text = g_string_new("Connections resend lost messages.");
-    append_datagram_rows(text, setup);
-    ResultNotice *footnote = notices_add(footnotes, NOTICE_FOOTNOTE, "%s.", text->str);
+    ResultNotice *footnote =
+        notices_add(footnotes, NOTICE_FOOTNOTE, "Connections resend lost messages, and datagrams do not.");
     footnote->advice =
         g_strdup("Setting [protocol]" NO_BREAK "over" NO_BREAK "=" NO_BREAK "connection gives connections to all.");
 }
 
 static void explain_carriers(const Description *setup, GPtrArray *footnotes)
 {
-    guint carried = count_rows(setup, has_carrier);
+    guint carried = 0;
+    for (guint i = 0; i < setup->rows->len; i++)
+        carried += has_carrier(setup, i);
     if (!carried)
         return;
 
-    g_autofree char *rows = carried < setup->rows->len ? rows_text(setup, has_carrier) : g_strdup("each row");
+    g_autofree char *rows = carried < setup->rows->len ? carried_rows_text(setup) : g_strdup("each row");
     ResultNotice *footnote =
         notices_add(footnotes, NOTICE_FOOTNOTE,
                     "The cost of %s lacks the headers and retransmissions of the communication model.", rows);
