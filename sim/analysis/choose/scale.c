@@ -8,6 +8,7 @@
 #include "core/error.h"
 #include "analysis/choose/goals.h"
 #include "report/judge/time_goal.h"
+#include "scenario/defaults/transport.h"
 #include "scenario/own/time_metrics.h"
 
 enum {
@@ -119,9 +120,6 @@ static void measure_network(QuestionScale *scale, const Preview *preview, const 
     }
     scale->bottleneck = gsl_stats_select(slowest, 1, scale->nodes, scale->nodes / 2);
     scale->upload = gsl_stats_select(uploads, 1, scale->nodes, scale->nodes / 2);
-    scale->lossy = loss_any(&network->loss);
-    for (uint32_t i = 0; i < network->link_count; i++)
-        scale->lossy |= loss_any(&network->links[i].loss);
 
     /* A random delay of messages lengthens a round trip, and timers that ignore it fire too early. */
     double delays = (distribution_quantile(&network->jitter, 0.5) + distribution_quantile(&network->processing, 0.5));
@@ -149,6 +147,7 @@ bool scale_measure(QuestionScale *scale, const Question *question, uint64_t seed
                               .allowed_s = time_allowed(question, preview) };
     scale->span_s = streams_dominate(question, preview) ? stream_length(scenario, preview) : 0;
     scale->growth = fmax(question->measurable.factor, 1);
+    scale->lossy = scenario_has_loss_rate(scenario);
     scale->bursts = stream_has_bursts(scenario);
     measure_workloads(scale, preview, scenario->workloads->len);
     measure_network(scale, preview, &scenario->network);

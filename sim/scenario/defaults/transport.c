@@ -26,13 +26,18 @@ bool scenario_cuts_links(const Scenario *scenario)
     return has_failure_with(scenario, TRAIT_CUTS_LINKS);
 }
 
-static bool loses_at_random(const Scenario *scenario)
+bool scenario_has_loss_rate(const Scenario *scenario)
 {
     const NetworkSettings *network = &scenario->network;
     bool loses = loss_any(&network->loss);
     for (uint32_t i = 0; i < network->link_count; i++)
-        loses |= network->links[i].loses && loss_any(&network->links[i].loss);
-    return loses || has_failure_with(scenario, TRAIT_LOSES_MESSAGES);
+        loses |= loss_any(&network->links[i].loss);
+    return loses;
+}
+
+static bool loses_at_random(const Scenario *scenario)
+{
+    return scenario_has_loss_rate(scenario) || has_failure_with(scenario, TRAIT_LOSES_MESSAGES);
 }
 
 bool scenario_loses_messages(const Scenario *scenario)
@@ -71,9 +76,14 @@ bool transport_keeps_datagrams(const Scenario *scenario, const Variant *protocol
            (protocol && kind_always_has(protocol, TRAIT_REAL_ONE_USES_UDP));
 }
 
+static bool keeps_datagrams(const Scenario *row)
+{
+    return transport_keeps_datagrams(row, row->protocol.variant);
+}
+
 static bool needs_slow_start(const Scenario *row)
 {
-    return packets_of(row) == PACKETS_LARGE && !transport_keeps_datagrams(row, row->protocol.variant);
+    return packets_of(row) == PACKETS_LARGE && !keeps_datagrams(row);
 }
 
 static bool is_unwritten(const Entry *over)
@@ -82,11 +92,6 @@ static bool is_unwritten(const Entry *over)
 }
 
 /* ---- all rows ---- */
-
-static Ini *setting_of(const Plan *plan, uint32_t row)
-{
-    return layers_merge(plan->layers, row / plan->point_count, plan->points[row % plan->point_count].values, NULL);
-}
 
 static bool any_row(const Plan *plan, bool (*holds)(const Scenario *row))
 {
@@ -113,57 +118,29 @@ bool transport_needs_timeout(const Plan *plan, uint32_t variant, uint32_t point)
     for (uint32_t i = 0; plan->scenarios[i]; i++)
         differs |= plan->scenarios[i]->network.connection_timeout != own;
 
-    g_autoptr(Ini) setting = setting_of(plan, variant * plan->point_count + point);
+    g_autoptr(Ini) setting = layers_merge(plan->layers, variant, plan->points[point].values, NULL);
     return differs && any_row(plan, scenario_cuts_links) && !ini_entry(setting, "network", NULL, "connection-timeout");
 }
 
 /* ---- a cut that a command adds ---- */
 
-/* True if a cut would end the sharing of connections, or let only some rows resend. */
-static bool cut_needs_over(const Plan *plan)
+static bool has_special_defaults(const Scenario *row)
 {
-    bool is_found[2] = { false, false }; /* rows without and with connections */
-    for (uint32_t i = 0; plan->scenarios[i]; i++) {
-        const Scenario *row = plan->scenarios[i];
-        g_autoptr(Ini) setting = setting_of(plan, i);
-        if (!row->protocol.config || !is_unwritten(ini_entry(setting, "protocol", NULL, "over")) ||
-            transport_keeps_datagrams(row, row->protocol.variant))
-            continue;
-
-        if (plan->wants_connections && !needs_slow_start(row))
-            return true;
-        is_found[scenario_has_connections(row)] = true;
-    }
-    return is_found[false] && is_found[true];
-}
-
-/* `over` is the value for all rows; NULL if each keeps its own. */
-static bool cut_needs_timeout(const Plan *plan, const char *over)
-{
-    bool is_found[2] = { false, false }; /* rows on static and on dynamic overlays */
-    for (uint32_t i = 0; plan->scenarios[i]; i++) {
-        const Scenario *row = plan->scenarios[i];
-        g_autoptr(Ini) setting = setting_of(plan, i);
-        bool connects = over ? g_str_equal(over, "connection") : scenario_has_connections(row);
-        if (connects && row->protocol.config && !ini_entry(setting, "network", NULL, "connection-timeout"))
-            is_found[scenario_overlay(row)->live != NULL] = true;
-    }
-    return is_found[false] && is_found[true];
+    return scenario_overlay(row)->live || needs_slow_start(row);
 }
 
 void transport_keep_under_cut(const Plan *plan, uint32_t row, GStrvBuilder *overrides)
 {
-    const Scenario *own = plan->scenarios[row];
-    g_autoptr(Ini) setting = setting_of(plan, row);
-    const Entry *written = ini_entry(setting, "protocol", NULL, "over");
-    const char *chosen = own->protocol_settings.over == OVER_CONNECTION ? "connection" : "datagram";
-    const char *over = !cut_needs_over(plan) ? NULL : is_unwritten(written) ? chosen : written->value;
+    if (!plan->scenarios[1] || !any_row(plan, has_special_defaults))
+        return;
 
-    if (over) {
-        g_autofree char *line = g_strconcat("protocol.over=", over, NULL);
-        g_strv_builder_add(overrides, line);
-    }
-    if (cut_needs_timeout(plan, over)) {
+    const Scenario *own = plan->scenarios[row];
+    g_auto(GStrv) transports = g_strsplit(params_find(protocol_params, "over")->choices, "|", 0);
+    g_autofree char *over = g_strconcat("protocol.over=", transports[own->protocol_settings.over], NULL);
+    g_strv_builder_add(overrides, over);
+
+    /* With another transport, only dynamic overlays have connections, and their timeouts agree. */
+    if (own->protocol_settings.over == OVER_CONNECTION) {
         g_autofree char *timeout = format_duration(own->network.connection_timeout);
         g_autofree char *line = g_strconcat("network.connection-timeout=", timeout, NULL);
         g_strv_builder_add(overrides, line);
@@ -213,27 +190,34 @@ static char *connection_lines(const Plan *plan, const bool *is_asked)
     bool spares_some = false;
     g_autoptr(GString) lines = g_string_new("");
     for (uint32_t v = 0; v < plan->variant_count && advice_layer(plan->layers, &edit) == LAYER_VARIANT; v++) {
-        const Scenario *first = plan->scenarios[v * plan->point_count];
         g_autofree char *line = advice_line(plan, v, 0, &edit), *place = advice_written_place(plan->layers, v, &edit);
         if (is_asked[v])
             g_string_append_printf(lines, "%s'%s' %s", lines->len ? " and " : "", line, place);
         else
-            spares_some |= transport_keeps_datagrams(first, first->protocol.variant);
+            spares_some |= keeps_datagrams(plan->scenarios[v * plan->point_count]);
     }
     return spares_some ? g_strdup(lines->str)
                        : g_strconcat("'over = connection' in [protocol]", in_each_file(plan), NULL);
 }
 
+static bool resends_despite_code(const Scenario *row)
+{
+    return packets_of(row) == PACKETS_CODED && overlay_has_connections(&row->overlay);
+}
+
 /* Returns true if it has reported an error. */
 static bool check_over(const Plan *plan, const GPtrArray *settings, Faults *faults)
 {
+    /* Rows that keep datagrams are meant to lose messages.  Coded ones count if the overlay of one resends after all. */
+    bool counts_coded = any_row(plan, resends_despite_code);
     g_autoptr(GArray) resending = g_array_new(FALSE, FALSE, sizeof(uint32_t)), losing = g_array_copy(resending);
     g_autofree bool *is_asked = g_new0(bool, plan->variant_count);
     bool has_auto = false;
     for (uint32_t i = 0; i < settings->len; i++) {
         const Scenario *row = plan->scenarios[i];
         const Entry *over = ini_entry(settings->pdata[i], "protocol", NULL, "over");
-        if (!row->protocol.config || !is_unwritten(over) || transport_keeps_datagrams(row, row->protocol.variant))
+        bool counts = !keeps_datagrams(row) || (counts_coded && packets_of(row) == PACKETS_CODED);
+        if (!row->protocol.config || !is_unwritten(over) || !counts)
             continue;
 
         g_array_append_val(scenario_has_connections(row) ? resending : losing, i);

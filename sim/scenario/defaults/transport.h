@@ -6,6 +6,9 @@
 #pragma once
 #include "scenario/ini.h"
 
+/* True if [network] or a link has a loss rate above 0. */
+bool scenario_has_loss_rate(const Scenario *scenario);
+
 /* True if the network can lose messages, at random or by a cut. */
 bool scenario_loses_messages(const Scenario *scenario);
 

@@ -31,7 +31,7 @@ static void withhold(World *world, const Hop *hop, const Message *message, const
     if (!(message->flags & MESSAGE_IPC))
         count_sent(world, hop->from, message, -1);
     site_count_sent(world, hop, message, -1);
-    implied_segments_count(world, message, -1);
+    implied_payload_count(world, message, -1);
     if (message->flags & MESSAGE_DETECTOR && world->now >= world->warmup) {
         world->seen.detections.messages--;
         world->seen.detections.bytes -= message->size + world->scenario->network.header;

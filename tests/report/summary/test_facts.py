@@ -114,9 +114,9 @@ def notes():
     equal(banyan("run", star, "-o", "out", "--strict").returncode, 2, "which still fails --strict")
 
     lossy = write("l.ini", "[scenario]\nreplications = 1\n[network]\nlatency = 10 ms\n[overlay]\nkind = star\n"
-                  "nodes = 2\n[protocol]\nkind = flood\nover = stream\nover-congestion = none\n"
-                  "[workload w]\nkind = publish\nsize = 100 kB\n[sweep]\nnetwork.loss = 0 %, 1 %\n")
-    has(screen(lossy), "with loss = 1 %, ", "a note writes a swept share as the table does")
+                  "nodes = 2\n[protocol]\nkind = flood\nover = connection\n[workload w]\nkind = publish\n"
+                  "size = 1 MB\npublications = 2\ninterval = 5 s\n[sweep]\nnetwork.loss = 100 %, 0.01 %\n")
+    has(screen(lossy), "with loss = 0.01 %, ", "a note writes a swept share as the table does")
 
     with open(star, "a", encoding="utf-8") as file:
         file.write("[variant last]\noverlay.nodes = 3\n")

@@ -12,7 +12,8 @@ from lab import banyan, check, end, query, write
 DESIGNS = [("kary-tree", "tree"), ("random-regular", "flood"), ("random-regular", "plumtree"),
            ("random-regular", "mesh-pull"), ("random-regular", "gossipsub"), ("complete", "gossip"),
            ("complete", "rotor"), ("hyparview", "flood"), ("hyparview", "plumtree"), ("cyclon", "gossip"),
-           ("pastry", "scribe"), ("chord", "flood")]
+           ("pastry", "scribe"), ("chord", "flood"), ("nice", "nice"), ("narada", "reverse-path"),
+           ("random-regular", "managed-flood"), ("kary-tree", "tree-mesh")]
 KEYS = {"kary-tree": "overlay.arity = 3\n", "random-regular": "overlay.degree = 4\n"}
 SMALL, LARGE = ["1 kB", "14480 B"], ["14481 B", "60 kB"]
 CONDITIONS = ["", "[failure f]\nkind = loss\nloss = 5 %\n", "[link 0-1]\nloss = 30 %\n",

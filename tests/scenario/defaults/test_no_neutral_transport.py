@@ -94,6 +94,9 @@ for what, keys, study in (
         ("a written transport", [], STATIC + CONNECTED + CYCLON + CUT),
         ("equal connections under loss", [], STATIC + CONNECTED + DYNAMIC + LOSS),
         ("loss", ["over"], STATIC + DYNAMIC + LOSS),
+        ("a code on all overlays", ["over"], "packets = 6\nneeded = 4\n" + STATIC + DYNAMIC + LOSS),
+        ("a coded row whose overlay resends", ["over"],
+         STATIC + DYNAMIC + "workload.w.packets = 6\nworkload.w.needed = 4\n" + LOSS),
         ("loss on one link", ["over"], STATIC + DYNAMIC + "[link 0-1]\nloss = 5 %\n"),
         ("loss in one case", ["over"], STATIC + DYNAMIC + "[case calm]\n[case lossy]\nnetwork.loss = 1 %\n"),
         ("loss at one sweep point", ["over"], STATIC + DYNAMIC + "[sweep]\nnetwork.loss = 0 %, 1 %\n"),
@@ -133,7 +136,7 @@ RING = "[variant ring]\noverlay.kind = ring\nprotocol.kind = flood\n"
 OVER, TIMEOUT = "protocol.over=connection", "network.connection-timeout=30 s"
 for what, study, keys in (("static rows", RING + STATIC, []),
                           ("a dynamic row", RING + DYNAMIC, ["protocol.over=datagram"]),
-                          ("written connections", RING + CONNECTED + DYNAMIC, [TIMEOUT]),
+                          ("written connections", RING + CONNECTED + DYNAMIC, [OVER, TIMEOUT]),
                           ("a large row", RING + DYNAMIC + "workload.w.size = 15 kB\n", [OVER, TIMEOUT])):
     said = text("worst", write("worst.ini", COMMON + study), "--cut", 2, "--runs", 10, "-o", "worst", "-j", 1)
     words = shlex.split(re.search(r"banyan (run .*--only ring.*)", said)[1])

@@ -120,6 +120,15 @@ for network, halves in (("", SLOW_HALF + FAST_HALF), ("", FAST_HALF + SLOW_HALF)
     path = study("kind = ring\nnodes = 4", PLUMTREE, "latency = 50 ms\n" + network, "size = 10 kB", halves)
     equal(supplied(path, "protocol.timeout1"), "321 ms", "of two halves, the slower one decides")
 
+for slow, fast, wanted in (("60 %", "40 %", "321 ms"), ("40 %", "60 %", "1 ms")):
+    write("classes.csv", f"{slow}, 4 Gbit/s, 4 Mbit/s\n{fast}, 4 Gbit/s, 4 Gbit/s\n")
+    path = study(TRIANGLE, PLUMTREE, "latency = 50 ms\nclasses = classes.csv", "size = 10 kB")
+    equal(supplied(path, "protocol.timeout1"), wanted, f"timeout1 if a class of {slow} has narrow downlinks")
+
+THIRDS = "".join(f"[nodes n{i}]\nmembers = {i}..{i}\nnetwork.download = 4 Mbit/s\n" for i in (0, 1))
+equal(supplied(study(TRIANGLE, PLUMTREE, workload="size = 10 kB", more=THIRDS), "protocol.timeout1"), "321 ms",
+      "the shares of several slow sets add up")
+
 MESH = "kind = random-regular\ndegree = 5\nnodes = 100"
 write("cities.csv", "name,latitude,longitude\nBerlin,52.5,13.4\nParis,48.9,2.4\nLondon,51.5,-0.1\nNew York,40.7,-74.0\n"
       "Seattle,47.6,-122.3\nTokyo,35.7,139.7\nSydney,-33.9,151.2\nLima,-12.0,-77.0\n")
@@ -138,6 +147,13 @@ for over in ("stream", "zeromq", "queue"):
         path = study("kind = random-regular\ndegree = 4\nnodes = 30", f"{protocol}\nover = {over}",
                      "latency = uniform(10 ms, 50 ms)", "publications = 4\nsize = 200 kB")
         near(mean(path, "bytes_per_byte"), 1, f"nor over a stream: {protocol}, over = {over}", relative=0.15)
+
+# In slow start, a packet waits behind the others of its burst, or of a fast stream.
+for workload in ("size = 1 MB\npackets = 64\npublications = 1", "size = 20 kB\ninterval = 10 ms\npublications = 40"):
+    path = study("kind = random-regular\ndegree = 6\nnodes = 40", PLUMTREE, "latency = lognormal(50 ms, 0.8)", workload,
+                 runs=2)
+    near(mean(path, "bytes_per_byte"), mean(path, "bytes_per_byte", "--set", "protocol.timeout1=60 s"),
+         f"nor behind other packets: {workload.splitlines()[1]}", relative=0.1)
 
 # ---- Plumtree's first flood ----
 
