@@ -65,18 +65,28 @@ guint document_section_count(const DocumentSection *section, FloatKind kind);
 guint blocks_count_fields(const GPtrArray *blocks, guint first);
 guint blocks_count_same_label(const GPtrArray *blocks, guint first);
 
-/* Appends a text with its special characters escaped, between two pieces of markup. */
-void markup_append(GString *out, TableStyle style, const char *before, const char *text, const char *after);
-
-/* The same for each note (ResultNotice *), with its mark. */
-void markup_append_notes(GString *out, TableStyle style, const char *before, const GPtrArray *notes, const char *after);
-
-/* The same for the text of a field, after its name.  Consecutive fields with one name form one entry. */
-void markup_append_field(GString *out, TableStyle style, const char *before, const GPtrArray *blocks, guint index,
-                         const char *after);
-
-/* Appends a passage as a paragraph.  `written` has the number of tables and figures before it, for each FloatKind. */
-void markup_append_passage(GString *out, TableStyle style, const Passage *passage, const guint *written);
-
 /* Returns the title of a table before its caption.  Free it. */
 char *block_whole_text(const Block *block);
+
+/* ---- for the writers of Markdown, LaTeX and HTML (markup.c) ---- */
+
+typedef struct {
+    GString *out;
+    TableStyle style;
+    DocumentFrame frame;
+    guint written[FLOAT_KINDS];      /* the numbered tables and figures so far */
+    guint floats;                    /* LaTeX: all floats so far */
+    GPtrArray *waiting[FLOAT_KINDS]; /* LaTeX: the names (const char *) whose labels go to the next caption */
+} MarkupWriter;
+
+/* Appends a text with its special characters escaped, between two pieces of markup. */
+void markup_put(MarkupWriter *writer, const char *before, const char *text, const char *after);
+
+/* The same for each note (ResultNotice *), with its mark. */
+void markup_notes(MarkupWriter *writer, const char *before, const GPtrArray *notes, const char *after);
+
+/* The same for the text of a field, after its name.  Consecutive fields with one name form one entry. */
+void markup_field(MarkupWriter *writer, const char *before, const GPtrArray *blocks, guint index, const char *after);
+
+/* Appends a title, a paragraph, a line or a passage.  Ignores other blocks. */
+void markup_prose(MarkupWriter *writer, const Block *block);

@@ -2,53 +2,43 @@
 /* Writes a document as HTML.  The page that contains it has the styles. */
 #include "report/document/document_private.h"
 
-typedef struct {
-    GString *out;
-    guint written[FLOAT_KINDS];
-} Writer;
-
-static void put(Writer *writer, const char *before, const char *text, const char *after)
+static void write_notes(MarkupWriter *writer, const GPtrArray *notes)
 {
-    markup_append(writer->out, TABLE_HTML, before, text, after);
-}
-
-static void write_notes(Writer *writer, const GPtrArray *notes)
-{
-    markup_append_notes(writer->out, TABLE_HTML, "<p class=\"note\">", notes, "</p>\n");
+    markup_notes(writer, "<p class=\"note\">", notes, "</p>\n");
 }
 
 /* Writes the fields from index `first` on, and returns their number. */
-static guint write_fields(Writer *writer, const GPtrArray *blocks, guint first)
+static guint write_fields(MarkupWriter *writer, const GPtrArray *blocks, guint first)
 {
     guint end = first + blocks_count_fields(blocks, first);
     g_string_append(writer->out, "<dl>\n");
     for (guint i = first; i < end; i += blocks_count_same_label(blocks, i)) {
-        put(writer, "<dt>", ((const Block *)blocks->pdata[i])->label, "</dt>\n");
+        markup_put(writer, "<dt>", ((const Block *)blocks->pdata[i])->label, "</dt>\n");
 
         guint entries = blocks_count_same_label(blocks, i);
         for (guint k = 0; k < entries; k++)
-            markup_append_field(writer->out, TABLE_HTML, "<dd>", blocks, i + k, "</dd>\n");
+            markup_field(writer, "<dd>", blocks, i + k, "</dd>\n");
     }
 
     g_string_append(writer->out, "</dl>\n");
     return end - first;
 }
 
-static void write_code(Writer *writer, const Block *block)
+static void write_code(MarkupWriter *writer, const Block *block)
 {
     g_autofree char *code = g_strjoinv("\n", block->lines);
     g_autofree char *safe = g_markup_escape_text(code, -1);
     g_string_append_printf(writer->out, "<pre>%s\n</pre>\n", safe);
 }
 
-static void write_caption(Writer *writer, const char *kind, guint number, const Block *block)
+static void write_caption(MarkupWriter *writer, const char *kind, guint number, const Block *block)
 {
     g_autofree char *text = block_whole_text(block);
     g_string_append_printf(writer->out, "<b>%s %u:</b> ", kind, number);
-    put(writer, "", text, "</figcaption>\n");
+    markup_put(writer, "", text, "</figcaption>\n");
 }
 
-static void write_table(Writer *writer, const Block *block)
+static void write_table(MarkupWriter *writer, const Block *block)
 {
     if (*block->text) {
         guint number = ++writer->written[FLOAT_TABLE];
@@ -66,7 +56,7 @@ static void write_table(Writer *writer, const Block *block)
     g_string_append(writer->out, "</figure>\n");
 }
 
-static void write_figure(Writer *writer, const Block *block)
+static void write_figure(MarkupWriter *writer, const Block *block)
 {
     guint number = ++writer->written[FLOAT_FIGURE];
     g_string_append_printf(writer->out, "<figure id=\"figure-%u\" class=\"%s\" data-name=\"%s\">\n%s", number,
@@ -76,23 +66,13 @@ static void write_figure(Writer *writer, const Block *block)
     g_string_append(writer->out, "</figure>\n");
 }
 
-static void write_blocks(Writer *writer, const DocumentSection *section)
+static void write_blocks(MarkupWriter *writer, const DocumentSection *section)
 {
     for (guint i = 0; i < section->blocks->len; i++) {
         const Block *block = section->blocks->pdata[i];
         switch (block->kind) {
         case BLOCK_FIELD:
             i += write_fields(writer, section->blocks, i) - 1;
-            break;
-        case BLOCK_TITLE:
-            put(writer, "<h3>", block->text, "</h3>\n");
-            break;
-        case BLOCK_PARAGRAPH:
-        case BLOCK_LINE:
-            put(writer, "<p>", block->text, "</p>\n");
-            break;
-        case BLOCK_PASSAGE:
-            markup_append_passage(writer->out, TABLE_HTML, block, writer->written);
             break;
         case BLOCK_CODE:
             write_code(writer, block);
@@ -106,6 +86,8 @@ static void write_blocks(Writer *writer, const DocumentSection *section)
         case BLOCK_HTML:
             g_string_append(writer->out, block->html);
             break;
+        default:
+            markup_prose(writer, block);
         }
     }
     write_notes(writer, section->notes);
@@ -118,7 +100,7 @@ static char *anchor_of(const DocumentSection *section)
     return g_strconcat("section-", words, NULL);
 }
 
-static void write_contents(Writer *writer, const GPtrArray *sections)
+static void write_contents(MarkupWriter *writer, const GPtrArray *sections)
 {
     g_string_append(writer->out, "<nav aria-label=\"Sections\">\n");
     for (guint i = 1; i < sections->len; i++) {
@@ -128,19 +110,19 @@ static void write_contents(Writer *writer, const GPtrArray *sections)
 
         g_autofree char *anchor = anchor_of(section);
         g_string_append_printf(writer->out, "<a href=\"#%s\">", anchor);
-        put(writer, "", section->title, "</a>\n");
+        markup_put(writer, "", section->title, "</a>\n");
     }
     g_string_append(writer->out, "</nav>\n");
 }
 
-static void write_section(Writer *writer, const DocumentSection *section)
+static void write_section(MarkupWriter *writer, const DocumentSection *section)
 {
     g_autofree char *anchor = anchor_of(section);
     g_string_append_printf(writer->out, "<section id=\"%s\">\n", anchor);
     if (section->is_folded)
-        put(writer, "<details><summary><h2>", section->title, "</h2></summary>\n");
+        markup_put(writer, "<details><summary><h2>", section->title, "</h2></summary>\n");
     else
-        put(writer, "<h2>", section->title, "</h2>\n");
+        markup_put(writer, "<h2>", section->title, "</h2>\n");
 
     write_blocks(writer, section);
     g_string_append(writer->out, section->is_folded ? "</details></section>\n" : "</section>\n");
@@ -148,7 +130,7 @@ static void write_section(Writer *writer, const DocumentSection *section)
 
 char *document_html_body(const Document *document)
 {
-    Writer writer = { .out = g_string_new("") };
+    MarkupWriter writer = { .out = g_string_new(""), .style = TABLE_HTML };
     write_blocks(&writer, document->sections->pdata[0]);
     if (document->sections->len > 1)
         write_contents(&writer, document->sections);

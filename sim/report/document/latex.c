@@ -12,20 +12,7 @@ enum {
     WAITING_FLOATS = 12, /* LaTeX can keep only a few floats until it has room for them */
 };
 
-typedef struct {
-    GString *out;
-    DocumentFrame frame;
-    guint written[FLOAT_KINDS];
-    guint floats;                    /* so far */
-    GPtrArray *waiting[FLOAT_KINDS]; /* the names (const char *) whose labels go to the next caption */
-} Writer;
-
-static void put(Writer *writer, const char *before, const char *text, const char *after)
-{
-    markup_append(writer->out, TABLE_LATEX, before, text, after);
-}
-
-static void count_float(Writer *writer, const char *flush)
+static void count_float(MarkupWriter *writer, const char *flush)
 {
     if (++writer->floats % WAITING_FLOATS == 0)
         g_string_append(writer->out, flush);
@@ -34,13 +21,13 @@ static void count_float(Writer *writer, const char *flush)
 
 /* ---- labels ---- */
 
-static void write_label(Writer *writer, char *label)
+static void write_label(MarkupWriter *writer, char *label)
 {
     g_string_append_printf(writer->out, "%s\n", label);
     g_free(label);
 }
 
-static void write_named_label(Writer *writer, FloatKind kind, const char *name)
+static void write_named_label(MarkupWriter *writer, FloatKind kind, const char *name)
 {
     const char *stem = writer->frame.stem;
     if (kind == FLOAT_FIGURE)
@@ -49,7 +36,7 @@ static void write_named_label(Writer *writer, FloatKind kind, const char *name)
         write_label(writer, *name ? latex_named_table_label(stem, name) : latex_table_label(stem, 0));
 }
 
-static void write_waiting_labels(Writer *writer, FloatKind kind)
+static void write_waiting_labels(MarkupWriter *writer, FloatKind kind)
 {
     for (guint i = 0; i < writer->waiting[kind]->len; i++)
         write_named_label(writer, kind, writer->waiting[kind]->pdata[i]);
@@ -57,7 +44,7 @@ static void write_waiting_labels(Writer *writer, FloatKind kind)
 }
 
 /* Takes the kept labels of the kinds that the section has, or else of those that it lacks. */
-static void take_kept_labels(Writer *writer, const DocumentSection *section, bool has_kind)
+static void take_kept_labels(MarkupWriter *writer, const DocumentSection *section, bool has_kind)
 {
     for (FloatKind kind = 0; kind < FLOAT_KINDS; kind++)
         if ((document_section_count(section, kind) > 0) == has_kind)
@@ -74,15 +61,15 @@ typedef struct {
     bool is_wide;
 } TablePage;
 
-static void write_caption(Writer *writer, const Block *block)
+static void write_caption(MarkupWriter *writer, const Block *block)
 {
     const char *stem = writer->frame.stem;
     g_autofree char *whole = block_whole_text(block);
 
     g_string_append(writer->out, "\\caption");
     if (block->caption)
-        put(writer, "[{", block->text, "}]");
-    put(writer, "{", whole, "}");
+        markup_put(writer, "[{", block->text, "}]");
+    markup_put(writer, "{", whole, "}");
 
     if (writer->frame.form == FORM_REPORT)
         write_label(writer, latex_table_label(stem, ++writer->written[FLOAT_TABLE]));
@@ -92,16 +79,16 @@ static void write_caption(Writer *writer, const Block *block)
 }
 
 /* A table keeps its number on further pages, so that all formats count alike. */
-static void write_continued_caption(Writer *writer, const TablePage *page)
+static void write_continued_caption(MarkupWriter *writer, const TablePage *page)
 {
-    put(writer, "\\addtocounter{table}{-1}%\n\\caption{", page->block->text, " (continued)}");
+    markup_put(writer, "\\addtocounter{table}{-1}%\n\\caption{", page->block->text, " (continued)}");
 
     g_autofree char *name = g_strdup_printf("%u-%u", writer->written[FLOAT_TABLE], page->number);
     if (writer->frame.form == FORM_REPORT)
         write_label(writer, latex_named_table_label(writer->frame.stem, name));
 }
 
-static void write_cells_and_notes(Writer *writer, const TablePage *page)
+static void write_cells_and_notes(MarkupWriter *writer, const TablePage *page)
 {
     const GPtrArray *notes = table_notes(page->block->table);
     g_string_append_printf(writer->out, "\\smallskip\n%s", page->tabulars->str);
@@ -109,11 +96,11 @@ static void write_cells_and_notes(Writer *writer, const TablePage *page)
         return;
 
     g_string_append(writer->out, "\\banyannotes{%\n");
-    markup_append_notes(writer->out, TABLE_LATEX, "", notes, "\\par\n");
+    markup_notes(writer, "", notes, "\\par\n");
     g_string_append(writer->out, "}\n");
 }
 
-static void write_floating_table(Writer *writer, const TablePage *page)
+static void write_floating_table(MarkupWriter *writer, const TablePage *page)
 {
     const char *environment = page->is_wide ? "table*" : "table";
     const char *places = writer->frame.form == FORM_REPORT ? "" : "[htbp]";
@@ -128,22 +115,22 @@ static void write_floating_table(Writer *writer, const TablePage *page)
     count_float(writer, writer->frame.form == FORM_REPORT ? "\\banyanflush\n" : "\\clearpage\n");
 }
 
-static void write_table_in_text(Writer *writer, const TablePage *page)
+static void write_table_in_text(MarkupWriter *writer, const TablePage *page)
 {
     const Block *block = page->block;
     g_string_append(writer->out, page->is_wide ? "{\\banyanwide\\raggedright\\medskip\n" : "{\\raggedright\\medskip\n");
     if (*block->text)
-        put(writer, "\\textbf{", block->text,
-            page->number == 1 ? "}\\par\\nobreak\n" : " (continued)}\\par\\nobreak\n");
+        markup_put(writer, "\\textbf{", block->text,
+                   page->number == 1 ? "}\\par\\nobreak\n" : " (continued)}\\par\\nobreak\n");
     if (block->caption && page->number == 1)
-        put(writer, "", block->caption, "\\par\\nobreak\n");
+        markup_put(writer, "", block->caption, "\\par\\nobreak\n");
 
     write_cells_and_notes(writer, page);
     g_string_append(writer->out, page->is_wide ? "\\banyanendwide}\n" : "}\n");
     count_float(writer, "\\banyanflush\n");
 }
 
-static void write_table(Writer *writer, const Block *block)
+static void write_table(MarkupWriter *writer, const Block *block)
 {
     g_autoptr(GArray) tabulars = table_tabulars(block->table);
     for (guint next = 0, number = 1; next < tabulars->len; number++) {
@@ -171,11 +158,11 @@ static void write_table(Writer *writer, const Block *block)
 
 /* Begins a list whose margin holds the widest label, unless that leaves too little for the text.  REVTeX indents lists
  * with \leftskip, which \raggedright would reset. */
-static void begin_list(Writer *writer, const GPtrArray *blocks, guint first, guint end)
+static void begin_list(MarkupWriter *writer, const GPtrArray *blocks, guint first, guint end)
 {
     g_string_append(writer->out, "\\begin{list}{}{\\settowidth\\labelwidth{\\vbox{\\hbox to5.5em{}");
     for (guint i = first; i < end; i += blocks_count_same_label(blocks, i))
-        put(writer, "\\hbox{\\textbf{", ((const Block *)blocks->pdata[i])->label, "}}");
+        markup_put(writer, "\\hbox{\\textbf{", ((const Block *)blocks->pdata[i])->label, "}}");
 
     g_string_append(writer->out, "}}%\n\\ifdim\\labelwidth>.35\\linewidth\\labelwidth.35\\linewidth\\fi\n"
                                  "\\labelsep.5em\\leftmargin\\labelwidth\\advance\\leftmargin\\labelsep"
@@ -183,17 +170,17 @@ static void begin_list(Writer *writer, const GPtrArray *blocks, guint first, gui
 }
 
 /* Writes the fields from index `first` on as a list, and returns their number. */
-static guint write_fields(Writer *writer, const GPtrArray *blocks, guint first)
+static guint write_fields(MarkupWriter *writer, const GPtrArray *blocks, guint first)
 {
     guint end = first + blocks_count_fields(blocks, first);
     begin_list(writer, blocks, first, end);
 
     for (guint i = first; i < end; i += blocks_count_same_label(blocks, i)) {
-        put(writer, "\\item[\\textbf{", ((const Block *)blocks->pdata[i])->label, "}\\hfill]\n");
+        markup_put(writer, "\\item[\\textbf{", ((const Block *)blocks->pdata[i])->label, "}\\hfill]\n");
 
         guint entries = blocks_count_same_label(blocks, i);
         for (guint k = 0; k < entries; k++)
-            markup_append_field(writer->out, TABLE_LATEX, k ? "\\smallskip " : "", blocks, i + k, "\\par\n");
+            markup_field(writer, k ? "\\smallskip " : "", blocks, i + k, "\\par\n");
     }
 
     g_string_append(writer->out, "\\end{list}\n\n");
@@ -213,7 +200,7 @@ static bool suits_two_columns(char **lines)
 }
 
 /* The lines are escaped, because a text could end the environment verbatim. */
-static void write_lines(Writer *writer, char *const *lines, guint count)
+static void write_lines(MarkupWriter *writer, char *const *lines, guint count)
 {
     g_string_append(writer->out, "{\\raggedright\\ttfamily\\footnotesize\\frenchspacing\\parskip0pt\n");
     for (guint i = 0; i < count; i++) {
@@ -236,7 +223,7 @@ static guint first_column_length(char *const *lines, guint count)
     return count / 2;
 }
 
-static void write_code(Writer *writer, const Block *block)
+static void write_code(MarkupWriter *writer, const Block *block)
 {
     guint count = g_strv_length(block->lines);
     g_string_append(writer->out, "\\smallskip");
@@ -253,7 +240,7 @@ static void write_code(Writer *writer, const Block *block)
     g_string_append(writer->out, "\\par\\smallskip\n\n");
 }
 
-static void write_image_and_caption(Writer *writer, const Block *block)
+static void write_image_and_caption(MarkupWriter *writer, const Block *block)
 {
     g_string_append_printf(writer->out, "\\banyanfit{\\includegraphics{\\banyandir plots/%s.pdf}}\n", block->name);
     g_autofree char *whole = table_markup(block->text, TABLE_LATEX);
@@ -271,7 +258,7 @@ static bool is_narrow_figure(const GPtrArray *blocks, guint index)
 }
 
 /* Writes the figure at index `first`, and the next one if both are narrow.  Returns their number. */
-static guint write_figures(Writer *writer, const GPtrArray *blocks, guint first)
+static guint write_figures(MarkupWriter *writer, const GPtrArray *blocks, guint first)
 {
     bool is_narrow = is_narrow_figure(blocks, first);
     bool is_pair = is_narrow && is_narrow_figure(blocks, first + 1);
@@ -296,30 +283,18 @@ static bool is_float(const GPtrArray *blocks, guint index)
     return block && (block->kind == BLOCK_FIGURE || block->kind == BLOCK_TABLE);
 }
 
-static void write_section(Writer *writer, const DocumentSection *section)
+static void write_section(MarkupWriter *writer, const DocumentSection *section)
 {
     take_kept_labels(writer, section, true);
     bool has_number = writer->frame.form == FORM_REPORT && !section->is_folded;
     if (section->title)
-        put(writer, has_number ? "\\subsection{" : "\\subsection*{", section->title, "}\n\n");
+        markup_put(writer, has_number ? "\\subsection{" : "\\subsection*{", section->title, "}\n\n");
 
     for (guint i = 0; i < section->blocks->len; i++) {
         const Block *block = section->blocks->pdata[i];
         switch (block->kind) {
         case BLOCK_FIELD:
             i += write_fields(writer, section->blocks, i) - 1;
-            break;
-        case BLOCK_TITLE:
-            put(writer, "\\subsubsection*{", block->text, "}\n\n");
-            break;
-        case BLOCK_PARAGRAPH:
-        case BLOCK_LINE:
-            put(writer, "", block->text, "\n\n");
-            break;
-        case BLOCK_PASSAGE:
-            markup_append_passage(writer->out, TABLE_LATEX, block, writer->written);
-            if (block->spans->len && is_float(section->blocks, i + 1))
-                g_string_append(writer->out, "\\nopagebreak\n");
             break;
         case BLOCK_CODE:
             write_code(writer, block);
@@ -330,14 +305,16 @@ static void write_section(Writer *writer, const DocumentSection *section)
         case BLOCK_FIGURE:
             i += write_figures(writer, section->blocks, i) - 1;
             break;
-        case BLOCK_HTML:
-            break;
+        default:
+            markup_prose(writer, block);
+            if (block->kind == BLOCK_PASSAGE && block->spans->len && is_float(section->blocks, i + 1))
+                g_string_append(writer->out, "\\nopagebreak\n");
         }
     }
-    markup_append_notes(writer->out, TABLE_LATEX, "", section->notes, "\n\n");
+    markup_notes(writer, "", section->notes, "\n\n");
 }
 
-static void write_opening(Writer *writer)
+static void write_opening(MarkupWriter *writer)
 {
     GString *out = writer->out;
     g_string_append_printf(out, "%% Compile this file, or include it with \\input%s.\n%s%s",
@@ -346,10 +323,10 @@ static void write_opening(Writer *writer)
 
     if (writer->frame.form == FORM_TEXT) {
         g_string_append(out, latex_text_macros);
-        put(writer, "\\begingroup\\sloppy\n\n\\section*{", writer->frame.title, "}\n\n");
+        markup_put(writer, "\\begingroup\\sloppy\n\n\\section*{", writer->frame.title, "}\n\n");
     } else if (writer->frame.form == FORM_REPORT) {
         g_string_append(out, latex_report_macros);
-        put(writer, LATEX_DEFINE_DIRECTORY "\\begingroup\\sloppy\n\n\\section{", writer->frame.title, "}\n\n");
+        markup_put(writer, LATEX_DEFINE_DIRECTORY "\\begingroup\\sloppy\n\n\\section{", writer->frame.title, "}\n\n");
     }
 }
 
@@ -357,7 +334,9 @@ char *document_latex(const Document *document, DocumentFrame frame)
 {
     g_autoptr(GPtrArray) tables = g_ptr_array_new();
     g_autoptr(GPtrArray) figures = g_ptr_array_new();
-    Writer writer = { .out = g_string_new(""), .frame = frame, .waiting = { tables, figures } };
+    MarkupWriter writer = {
+        .out = g_string_new(""), .style = TABLE_LATEX, .frame = frame, .waiting = { tables, figures }
+    };
     for (guint i = 0; i < document->sections->len; i++)
         take_kept_labels(&writer, document->sections->pdata[i], false);
     write_opening(&writer);

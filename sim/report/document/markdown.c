@@ -4,27 +4,16 @@
 
 #include "report/document/document_private.h"
 
-typedef struct {
-    GString *out;
-    DocumentForm form;
-    guint written[FLOAT_KINDS];
-} Writer;
-
-static void put(Writer *writer, const char *before, const char *text, const char *after)
-{
-    markup_append(writer->out, TABLE_MARKDOWN, before, text, after);
-}
-
 /* Writes the fields from index `first` on as a list, and returns their number. */
-static guint write_fields(Writer *writer, const GPtrArray *blocks, guint first)
+static guint write_fields(MarkupWriter *writer, const GPtrArray *blocks, guint first)
 {
     guint end = first + blocks_count_fields(blocks, first);
     for (guint i = first; i < end; i += blocks_count_same_label(blocks, i)) {
-        put(writer, "- **", ((const Block *)blocks->pdata[i])->label, ":**");
+        markup_put(writer, "- **", ((const Block *)blocks->pdata[i])->label, ":**");
 
         guint entries = blocks_count_same_label(blocks, i);
         for (guint k = 0; k < entries; k++)
-            markup_append_field(writer->out, TABLE_MARKDOWN, entries > 1 ? "\n    - " : " ", blocks, i + k, "");
+            markup_field(writer, entries > 1 ? "\n    - " : " ", blocks, i + k, "");
         g_string_append_c(writer->out, '\n');
     }
 
@@ -33,7 +22,7 @@ static guint write_fields(Writer *writer, const GPtrArray *blocks, guint first)
 }
 
 /* The fence is longer than any that the code has. */
-static void write_code(Writer *writer, const Block *block)
+static void write_code(MarkupWriter *writer, const Block *block)
 {
     g_autofree char *code = g_strjoinv("\n", block->lines);
     size_t longest = 2;
@@ -44,63 +33,53 @@ static void write_code(Writer *writer, const Block *block)
     g_string_append_printf(writer->out, "%s\n%s\n%s\n\n", fence, code, fence);
 }
 
-static void write_title(Writer *writer, const Block *table)
+static void write_title(MarkupWriter *writer, const Block *table)
 {
     if (*table->text)
-        put(writer, "**", table->text, "**\n\n");
+        markup_put(writer, "**", table->text, "**\n\n");
     if (table->caption)
-        put(writer, "", table->caption, "\n\n");
+        markup_put(writer, "", table->caption, "\n\n");
 }
 
 /* GitHub has no syntax for captions, so a caption is a paragraph.  pandoc gives it the style of Word that the element
  * names, and GitHub ignores that. */
-static void write_caption(Writer *writer, const char *word, guint number, const char *style, const Block *block)
+static void write_caption(MarkupWriter *writer, const char *word, guint number, const char *style, const Block *block)
 {
     g_autofree char *text = block_whole_text(block);
     g_string_append_printf(writer->out, "<div custom-style=\"%s\">\n\n**%s %u:** ", style, word, number);
-    put(writer, "", text, "\n\n</div>\n\n");
+    markup_put(writer, "", text, "\n\n</div>\n\n");
 }
 
-static void write_table(Writer *writer, const Block *block)
+static void write_table(MarkupWriter *writer, const Block *block)
 {
-    if (writer->form == FORM_REPORT && *block->text)
+    if (writer->frame.form == FORM_REPORT && *block->text)
         write_caption(writer, "Table", ++writer->written[FLOAT_TABLE], "Table Caption", block);
     else
         write_title(writer, block);
 
     table_write_markdown(block->table, writer->out);
     g_string_append_c(writer->out, '\n');
-    markup_append_notes(writer->out, TABLE_MARKDOWN, "", table_notes(block->table), "\n\n");
+    markup_notes(writer, "", table_notes(block->table), "\n\n");
 }
 
 /* Without the space, pandoc would print the text of the image as a second caption. */
-static void write_figure(Writer *writer, const Block *block)
+static void write_figure(MarkupWriter *writer, const Block *block)
 {
     guint number = ++writer->written[FLOAT_FIGURE];
     g_string_append_printf(writer->out, "![Figure %u](plots/%s.svg)&nbsp;\n\n", number, block->name);
     write_caption(writer, "Figure", number, "Image Caption", block);
 }
 
-static void write_section(Writer *writer, const DocumentSection *section)
+static void write_section(MarkupWriter *writer, const DocumentSection *section)
 {
     if (section->title)
-        put(writer, "## ", section->title, "\n\n");
+        markup_put(writer, "## ", section->title, "\n\n");
 
     for (guint i = 0; i < section->blocks->len; i++) {
         const Block *block = section->blocks->pdata[i];
         switch (block->kind) {
         case BLOCK_FIELD:
             i += write_fields(writer, section->blocks, i) - 1;
-            break;
-        case BLOCK_TITLE:
-            put(writer, "### ", block->text, "\n\n");
-            break;
-        case BLOCK_PARAGRAPH:
-        case BLOCK_LINE:
-            put(writer, "", block->text, "\n\n");
-            break;
-        case BLOCK_PASSAGE:
-            markup_append_passage(writer->out, TABLE_MARKDOWN, block, writer->written);
             break;
         case BLOCK_CODE:
             write_code(writer, block);
@@ -111,18 +90,18 @@ static void write_section(Writer *writer, const DocumentSection *section)
         case BLOCK_FIGURE:
             write_figure(writer, block);
             break;
-        case BLOCK_HTML:
-            break;
+        default:
+            markup_prose(writer, block);
         }
     }
-    markup_append_notes(writer->out, TABLE_MARKDOWN, "", section->notes, "\n\n");
+    markup_notes(writer, "", section->notes, "\n\n");
 }
 
 char *document_markdown(const Document *document, DocumentFrame frame)
 {
-    Writer writer = { .out = g_string_new(""), .form = frame.form };
+    MarkupWriter writer = { .out = g_string_new(""), .style = TABLE_MARKDOWN, .frame = frame };
     if (frame.form != FORM_FLOATS)
-        put(&writer, frame.form == FORM_REPORT ? "# " : "## ", frame.title, "\n\n");
+        markup_put(&writer, frame.form == FORM_REPORT ? "# " : "## ", frame.title, "\n\n");
 
     for (guint i = 0; i < document->sections->len; i++)
         if (!document_section_is_empty(document->sections->pdata[i], TABLE_MARKDOWN))

@@ -2,26 +2,26 @@
 /* Running text in Markdown, LaTeX and HTML. */
 #include "report/document/document_private.h"
 
-void markup_append(GString *out, TableStyle style, const char *before, const char *text, const char *after)
+void markup_put(MarkupWriter *writer, const char *before, const char *text, const char *after)
 {
-    g_autofree char *safe = table_markup(text, style);
-    g_string_append_printf(out, "%s%s%s", before, safe, after);
+    g_autofree char *safe = table_markup(text, writer->style);
+    g_string_append_printf(writer->out, "%s%s%s", before, safe, after);
 }
 
-void markup_append_notes(GString *out, TableStyle style, const char *before, const GPtrArray *notes, const char *after)
+void markup_notes(MarkupWriter *writer, const char *before, const GPtrArray *notes, const char *after)
 {
     for (guint i = 0; i < notes->len; i++) {
         g_autofree char *line = notice_line(notes->pdata[i]);
-        markup_append(out, style, before, line, after);
+        markup_put(writer, before, line, after);
     }
 }
 
-static void append_emphasized(GString *out, TableStyle style, const char *text)
+static void append_emphasized(MarkupWriter *writer, const char *text)
 {
     static const char *const begin[] = { [TABLE_HTML] = "<em>", [TABLE_MARKDOWN] = "*", [TABLE_LATEX] = "\\emph{" };
     static const char *const end[] = { [TABLE_HTML] = "</em>", [TABLE_MARKDOWN] = "*", [TABLE_LATEX] = "}" };
-    g_assert(style < G_N_ELEMENTS(begin));
-    markup_append(out, style, begin[style], text, end[style]);
+    g_assert(writer->style < G_N_ELEMENTS(begin));
+    markup_put(writer, begin[writer->style], text, end[writer->style]);
 }
 
 static bool continues_entry(const GPtrArray *blocks, guint index)
@@ -34,50 +34,64 @@ static bool continues_entry(const GPtrArray *blocks, guint index)
            !g_strcmp0(field->label, above->label);
 }
 
-void markup_append_field(GString *out, TableStyle style, const char *before, const GPtrArray *blocks, guint index,
-                         const char *after)
+void markup_field(MarkupWriter *writer, const char *before, const GPtrArray *blocks, guint index, const char *after)
 {
     const Block *field = blocks->pdata[index];
     bool continues = continues_entry(blocks, index);
-    g_string_append(out, continues ? "; " : before);
+    g_string_append(writer->out, continues ? "; " : before);
     if (field->name && !continues) {
-        append_emphasized(out, style, field->name);
-        g_string_append(out, ": ");
+        append_emphasized(writer, field->name);
+        g_string_append(writer->out, ": ");
     }
 
-    markup_append(out, style, "", field->text, continues_entry(blocks, index + 1) ? "" : after);
+    markup_put(writer, "", field->text, continues_entry(blocks, index + 1) ? "" : after);
 }
 
-static void append_number(GString *out, TableStyle style, const Span *span, guint written)
+static void append_number(MarkupWriter *writer, const Span *span)
 {
     const char *kind = span->kind == FLOAT_TABLE ? "table" : "figure";
-    if (style == TABLE_LATEX)
-        g_string_append_printf(out, "\\banyanref{%s}{%d}", kind, (int)span->number - (int)written);
-    else if (style == TABLE_HTML)
-        g_string_append_printf(out, "<a href=\"#%s-%u\">%u</a>", kind, span->number, span->number);
+    if (writer->style == TABLE_LATEX)
+        g_string_append_printf(writer->out, "\\banyanref{%s}{%d}", kind,
+                               (int)span->number - (int)writer->written[span->kind]);
+    else if (writer->style == TABLE_HTML)
+        g_string_append_printf(writer->out, "<a href=\"#%s-%u\">%u</a>", kind, span->number, span->number);
     else
-        g_string_append_printf(out, "%u", span->number);
+        g_string_append_printf(writer->out, "%u", span->number);
 }
 
-void markup_append_passage(GString *out, TableStyle style, const Passage *passage, const guint *written)
+static void append_passage(MarkupWriter *writer, const Passage *passage)
 {
     if (!passage->spans->len)
         return;
 
-    g_string_append(out, style == TABLE_HTML ? "<p>" : "");
+    g_string_append(writer->out, writer->style == TABLE_HTML ? "<p>" : "");
     for (guint i = 0; i < passage->spans->len; i++) {
         const Span *span = &g_array_index(passage->spans, Span, i);
         if (span->is_break && i + 1 == passage->spans->len)
             break;
 
         if (span->is_break)
-            g_string_append(out, style == TABLE_HTML ? "</p>\n<p>" : "\n\n");
+            g_string_append(writer->out, writer->style == TABLE_HTML ? "</p>\n<p>" : "\n\n");
         else if (!span->text)
-            append_number(out, style, span, written[span->kind]);
+            append_number(writer, span);
         else if (span->is_emphasized)
-            append_emphasized(out, style, span->text);
+            append_emphasized(writer, span->text);
         else
-            markup_append(out, style, "", span->text, "");
+            markup_put(writer, "", span->text, "");
     }
-    g_string_append(out, style == TABLE_HTML ? "</p>\n" : "\n\n");
+    g_string_append(writer->out, writer->style == TABLE_HTML ? "</p>\n" : "\n\n");
+}
+
+void markup_prose(MarkupWriter *writer, const Block *block)
+{
+    static const char *const title[][2] = { [TABLE_HTML] = { "<h3>", "</h3>\n" },
+                                            [TABLE_MARKDOWN] = { "### ", "\n\n" },
+                                            [TABLE_LATEX] = { "\\subsubsection*{", "}\n\n" } };
+    bool is_html = writer->style == TABLE_HTML;
+    if (block->kind == BLOCK_TITLE)
+        markup_put(writer, title[writer->style][0], block->text, title[writer->style][1]);
+    else if (block->kind == BLOCK_PARAGRAPH || block->kind == BLOCK_LINE)
+        markup_put(writer, is_html ? "<p>" : "", block->text, is_html ? "</p>\n" : "\n\n");
+    else if (block->kind == BLOCK_PASSAGE)
+        append_passage(writer, block);
 }
