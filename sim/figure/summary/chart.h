@@ -45,3 +45,11 @@ void summary_chart_describe(const SummaryChart *chart);
 
 /* Writes the data and the layout into chart->sheet. */
 void summary_chart_place(const SummaryChart *chart);
+
+/* Removes from `metrics` (const char *) those with one value in all cells, and states this value below the figure and in
+ * its caption.  The first `kept` metrics stay.  If no metric varies, all stay. */
+void summary_omit_flat(const SummaryChart *chart, GPtrArray *metrics, guint kept);
+
+/* If some cell has several senders, gives each sender its own curve or row.  If that would exceed one of the limits, the
+ * sheet only gets a remark. */
+void roles_split_by_sender(PlotRoles *roles, PlotSheet *sheet, guint max_curves, guint max_cells);

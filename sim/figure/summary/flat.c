@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-#include "figure/summary/flat.h"
-
+/* Replaces a panel whose curves would be one flat line by a sentence. */
+#include "figure/summary/chart.h"
 #include "report/format/layout.h"
 #include "report/summary/cell_text.h"
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-#include "figure/summary/senders.h"
-
+/* One value for a caller and a producer describes neither, so figures of the account show each sender alone. */
+#include "figure/summary/chart.h"
 #include "report/stored/account.h"
 
 static guint curve_end(const PlotRoles *roles, guint first)

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Draws the final states of the calls and messages (report/stored/account.h) as stacked bars. */
 #include "figure/plot.h"
-#include "figure/summary/senders.h"
+#include "figure/summary/chart.h"
 #include "figure/view/rows.h"
 #include "report/stored/account.h"
 #include "report/stored/work.h"

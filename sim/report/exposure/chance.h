@@ -55,6 +55,9 @@ unsigned chance_of_section(const RunSet *runs, const Section *section);
 /* The part of that which comes from the keys that differ from their defaults. */
 unsigned chance_of_keys(const RunSet *runs, const Section *section);
 
+/* Judges the merged sections of a scenario.  Of several node sets, the most fragile one counts.  `overlay` may be NULL. */
+Forwarding forwarding_of_setting(const Ini *setting, const Variant *overlay);
+
 /* ---- properties of a setting, for the files of this directory ---- */
 
 const Variant *setting_overlay(const Ini *setting);

@@ -5,7 +5,6 @@
 #include <string.h>
 
 #include "report/exposure/chance.h"
-#include "report/exposure/forwarding.h"
 #include "report/exposure/limits.h"
 #include "report/exposure/drawn_values.h"
 

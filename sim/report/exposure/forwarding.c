@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-#include "report/exposure/forwarding.h"
-
+/* Whether the random choices of a protocol can stop a publication beside its source (docs/details/statistics.md). */
 #include <math.h>
 
 #include "report/exposure/chance.h"

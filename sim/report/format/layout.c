@@ -3,7 +3,6 @@
 
 #include <string.h>
 
-#include "report/format/layout_cell.h"
 #include "report/format/table.h"
 
 /* Characters that mark where a colour starts, where bold text starts, and where the colour or the bold text ends.  They

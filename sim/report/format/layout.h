@@ -26,6 +26,10 @@ void layout_end_line(GString *out);
  * array of char *; free it with g_ptr_array_unref(). */
 GPtrArray *layout_wrap(const char *text, guint width);
 
+/* Like layout_wrap(), but also breaks a word that is too long, if possible after a hyphen.  Each line ends its own
+ * colour, because other cells follow it. */
+GPtrArray *layout_wrap_cell(const char *text, guint width);
+
 /* Appends the text to `out`, in lines of at most `width` columns. */
 void layout_paragraph(GString *out, const char *text, guint width);
 

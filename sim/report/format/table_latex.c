@@ -5,7 +5,6 @@
 
 #include "report/format/grid_private.h"
 #include "report/format/layout.h"
-#include "report/format/layout_cell.h"
 
 /* ---- widths, in pt, at the smallest size of \banyantable ---- */
 

@@ -2,7 +2,6 @@
 /* Writes a table for the terminal. */
 #include "report/format/grid_private.h"
 #include "report/format/layout.h"
-#include "report/format/layout_cell.h"
 
 static void line_free(gpointer line)
 {
