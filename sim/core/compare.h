@@ -4,22 +4,23 @@
 #include <stdint.h>
 #include <string.h>
 
+/* -1, 0 or 1 as the number x is below, equal to or above y.  For several keys, write COMPARE(…) ?: COMPARE(…): a later
+ * key then decides only if the earlier ones are equal. */
+#define COMPARE(x, y) (((x) > (y)) - ((x) < (y)))
+
 static inline int compare_u32(const void *a, const void *b)
 {
-    uint32_t x = *(const uint32_t *)a, y = *(const uint32_t *)b;
-    return (x > y) - (x < y);
+    return COMPARE(*(const uint32_t *)a, *(const uint32_t *)b);
 }
 
 static inline int compare_u64(const void *a, const void *b)
 {
-    uint64_t x = *(const uint64_t *)a, y = *(const uint64_t *)b;
-    return (x > y) - (x < y);
+    return COMPARE(*(const uint64_t *)a, *(const uint64_t *)b);
 }
 
 static inline int compare_doubles(const void *a, const void *b)
 {
-    double x = *(const double *)a, y = *(const double *)b;
-    return (x > y) - (x < y);
+    return COMPARE(*(const double *)a, *(const double *)b);
 }
 
 static inline int compare_strings(const void *a, const void *b)

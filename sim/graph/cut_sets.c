@@ -5,6 +5,7 @@
 
 #include <string.h>
 
+#include "core/compare.h"
 #include "core/random.h"
 #include "graph/door.h"
 
@@ -39,9 +40,7 @@ typedef struct {
 int graph_element_compare(const void *a, const void *b)
 {
     const GraphElement *x = a, *y = b;
-    if (x->a != y->a)
-        return x->a < y->a ? -1 : 1;
-    return (x->b > y->b) - (x->b < y->b);
+    return COMPARE(x->a, y->a) ?: COMPARE(x->b, y->b);
 }
 
 double combination_count(uint64_t count, uint32_t size)

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 
 #include "core/children.h"
+#include "core/compare.h"
 #include "core/condition.h"
 #include "core/facts.h"
 #include "core/phrase.h"
@@ -54,9 +55,7 @@ typedef struct {
 static int fastest_first(const void *a, const void *b)
 {
     const Member *x = a, *y = b;
-    if (x->upload != y->upload)
-        return x->upload > y->upload ? -1 : 1;
-    return (x->node > y->node) - (x->node < y->node);
+    return COMPARE(y->upload, x->upload) ?: COMPARE(x->node, y->node);
 }
 
 /* Queues members[at] by the time that it would need to send a gigabit to each child, if it had one more. */

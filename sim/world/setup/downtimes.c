@@ -2,6 +2,7 @@
 /* Merges the downtimes that all sections have planned, in one sweep for each node. */
 #include <string.h>
 
+#include "core/compare.h"
 #include "world/changes.h"
 #include "world/features/participants.h"
 #include "world/features/weights.h"
@@ -11,13 +12,8 @@
 static gint by_node_and_time(gconstpointer a, gconstpointer b)
 {
     const PlannedDowntime *x = a, *y = b;
-    if (x->node != y->node)
-        return x->node < y->node ? -1 : 1;
-    if (x->begin != y->begin)
-        return x->begin < y->begin ? -1 : 1;
-    if (x->is_restart != y->is_restart)
-        return x->is_restart ? 1 : -1;
-    return strcmp(x->section->name, y->section->name);
+    return COMPARE(x->node, y->node) ?: COMPARE(x->begin, y->begin) ?: COMPARE(x->is_restart, y->is_restart)
+           ?: strcmp(x->section->name, y->section->name);
 }
 
 /* The planned end must not come any more, because it would end a later downtime. */

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Nodes that withhold or delay copies.  They do so before their first queue, so such a copy occupies neither processor
  * nor uplink.  A delayed copy waits at its node: a pause delays it further, and a crash drops it. */
+#include "core/compare.h"
 #include "world/counters.h"
 #include "world/features/sites.h"
 #include "world/modules.h"
@@ -51,9 +52,7 @@ static void withhold(World *world, const Hop *hop, const Message *message, const
 static gint by_due(gconstpointer a, gconstpointer b, gpointer unused)
 {
     const DelayedCopy *x = a, *y = b;
-    if (x->due != y->due)
-        return x->due < y->due ? -1 : 1;
-    return (x->serial > y->serial) - (x->serial < y->serial);
+    return COMPARE(x->due, y->due) ?: COMPARE(x->serial, y->serial);
 }
 
 static void hold(World *world, const Hop *hop, uint32_t body, SimTime delay)

@@ -2,6 +2,7 @@
 /* Counts the misses of a run by cause, by disturbance, and by node or link. */
 #include <string.h>
 
+#include "core/compare.h"
 #include "world/observe/measure/window.h"
 #include "world/why/ablation.h"
 #include "world/why/blame.h"
@@ -105,12 +106,9 @@ static void tally_add(Tally *tally, const Blame *blame, uint32_t publication, No
 static gint by_misses(gconstpointer a, gconstpointer b)
 {
     const Culprit *x = a, *y = b;
-    if (x->missed != y->missed)
-        return x->missed > y->missed ? -1 : 1;
-    if (x->node != y->node)
-        return x->node < y->node ? -1 : 1;
-    if (x->other != y->other)
-        return x->other < y->other ? -1 : 1;
+    int order = COMPARE(y->missed, x->missed) ?: COMPARE(x->node, y->node) ?: COMPARE(x->other, y->other);
+    if (order)
+        return order;
     if (x->domain != y->domain)
         return g_strcmp0(x->domain, y->domain);
     if (x->site_link.site || y->site_link.site)

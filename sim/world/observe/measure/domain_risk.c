@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "core/compare.h"
 #include "world/observe/measure/risk_parts.h"
 
 #include <math.h>
@@ -82,9 +83,7 @@ static DomainWeight *weigh_domains(const World *world, const FailureRecord *reco
 static int by_falling_weight(const void *a, const void *b)
 {
     const DomainWeight *x = a, *y = b;
-    if (x->size + x->dependents != y->size + y->dependents)
-        return x->size + x->dependents > y->size + y->dependents ? -1 : 1;
-    return (x->domain > y->domain) - (x->domain < y->domain);
+    return COMPARE(y->size + y->dependents, x->size + x->dependents) ?: COMPARE(x->domain, y->domain);
 }
 
 /* Returns for each node the failures in which it has a path from the source.  `hits` has for each domain the bit of its
