@@ -11,7 +11,6 @@
 #include "experiment/store.h"
 #include "report/answer/answer.h"
 #include "report/stored/absence.h"
-#include "report/stored/headline.h"
 #include "report/judge/result_warnings.h"
 #include "figure/plot_gnuplot.h"
 #include "report/format/layout.h"

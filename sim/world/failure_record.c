@@ -4,7 +4,6 @@
 #include "core/hash.h"
 #include "scenario/effect/effects.h"
 #include "scenario/failure_times.h"
-#include "scenario/sets/sets.h"
 #include "world/changes.h"
 #include "world/origin.h"
 #include "world/transport/cut.h"

@@ -1,8 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "experiment/update/sources.h"
 
-#include <math.h>
-
 #include "experiment/meta.h"
 #include "experiment/numbering.h"
 #include "experiment/outputs.h"

@@ -2,7 +2,6 @@
 #include "experiment/workers/budget.h"
 
 #include <math.h>
-#include <string.h>
 
 #include "core/duration.h"
 #include "core/fault.h"

@@ -11,8 +11,6 @@
 #include "registry/plugins.h"
 #include "report/format/layout.h"
 #include "report/judge/result_warnings.h"
-#include "report/stored/headline.h"
-#include "report/stored/row_facts.h"
 #include "report/setup/setup_private.h"
 #include "report/setup/setup_sections.h"
 #include "report/exposure/written.h"

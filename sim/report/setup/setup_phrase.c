@@ -8,7 +8,6 @@
 #include "report/stored/sweep.h"
 #include "report/setup/setup_private.h"
 #include "report/format/table.h"
-#include "report/stored/sweep_scope.h"
 #include "scenario/cases.h"
 #include "scenario/look.h"
 

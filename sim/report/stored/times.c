@@ -2,7 +2,6 @@
 #include "report/stored/times.h"
 
 #include <math.h>
-#include <string.h>
 
 #include "core/compare.h"
 #include "core/declared.h"

@@ -8,7 +8,6 @@
 #include "registry/plugins.h"
 #include "scenario/defaults/defaults.h"
 #include "scenario/effect/effects.h"
-#include "scenario/sets/sets.h"
 #include "world/availability.h"
 #include "world/changes.h"
 #include "world/checkpoints.h"
