@@ -129,7 +129,7 @@ void chart_remove_idle(Chart *chart);
 /* Returns the words of a note without the number in front of them. */
 const char *chart_note_words(const char *note);
 
-/* Keeps only the first of very many equal notes at a lifeline. */
+/* Of many equal notes at a lifeline, keeps only the first after each start or end of a failure. */
 void chart_thin_notes(Chart *chart);
 
 /* Replaces repeated rows by one box. */
