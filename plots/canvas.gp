@@ -1,7 +1,7 @@
 # A finished drawing, an overlay or a sequence chart, in the formats that are not SVG.
 #
 # usage: gnuplot -c canvas.gp DATA.tsv IMAGE.pdf|png|tex [COLUMNS]
-# data:  a header, then a block per layer, two blank lines between; the lowest layer first; lengths in px, 1/96 inch
+# data:  a header or the values shown, then a block per layer, two blank lines between; the lowest layer first; lengths in px, 1/96 inch
 #        lines   x, y, dx, dy
 #        shapes  x, y of each corner; a blank line between shapes
 #        discs   x, y, radius

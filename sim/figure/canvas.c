@@ -24,6 +24,7 @@ struct Canvas {
     double width;
     double paper_width, paper_height;       /* mm; height 0: that of the drawing */
     GArray *layers;             /* array of Layer, the lowest first */
+    GString *values;
 };
 
 static void clear_layer(gpointer data)
@@ -40,8 +41,11 @@ Canvas *canvas_new(double width)
     canvas->paper_width = width > 100 * CANVAS_MM ? PLOT_TWO_COLUMNS : PLOT_ONE_COLUMN;
     canvas->layers = g_array_new(FALSE, FALSE, sizeof(Layer));
     g_array_set_clear_func(canvas->layers, clear_layer);
+    canvas->values = g_string_new("");
     return canvas;
 }
+
+GString *canvas_values(Canvas *canvas) { return canvas->values; }
 
 void canvas_paper(Canvas *canvas, double width, double height)
 {
@@ -52,6 +56,7 @@ void canvas_paper(Canvas *canvas, double width, double height)
 void canvas_free(Canvas *canvas)
 {
     g_array_unref(canvas->layers);
+    g_string_free(canvas->values, TRUE);
     g_free(canvas);
 }
 
@@ -200,7 +205,8 @@ PlotSheet *canvas_sheet(const Canvas *canvas, double height)
         zoom = MIN(zoom, canvas->paper_height * CANVAS_MM / height);
         height = canvas->paper_height * CANVAS_MM / zoom;
     }
-    PlotSheet *sheet = plot_sheet_new("canvas.gp", canvas->paper_width, canvas->paper_height, "see canvas.gp");
+    const char *header = canvas->values->len ? canvas->values->str : "see canvas.gp";
+    PlotSheet *sheet = plot_sheet_new("canvas.gp", canvas->paper_width, canvas->paper_height, header);
     GString *svg = g_string_new("<svg xmlns=\"http://www.w3.org/2000/svg\" ");
     append(svg, "width=\"#mm\" height=\"#mm\" viewBox=\"0 0 # #\" font-family=\"" FONTS "\">\n",
            (double[]){ paper / CANVAS_MM, height * zoom / CANVAS_MM, paper / zoom, height });

@@ -48,5 +48,8 @@ void canvas_shape(Canvas *canvas, const double *corners, guint count);
 /* Draws a text; y is its baseline. */
 void canvas_text(Canvas *canvas, double x, double y, const CanvasFont *font, const char *text);
 
+/* Returns the table of the values that the drawing shows, which is empty at first.  It begins the data of the sheet. */
+GString *canvas_values(Canvas *canvas);
+
 /* Returns the finished drawing, which is `height` px high. */
 PlotSheet *canvas_sheet(const Canvas *canvas, double height);

@@ -248,9 +248,9 @@ char *why_json(const Why *why, const WhyRun *run, const MissTable *table)
     return json_end(json);
 }
 
-static char *page_reason(const Why *why, const Blame *blame)
+static char *page_reason(const Why *why, const Blame *blame, SimTime origin)
 {
-    g_autofree char *reason = why_reason(why, blame);
+    g_autofree char *reason = why_reason(why, blame, origin);
     g_autofree char *causes = blame->cause == CAUSE_TOO_LATE ? why_causes_text(why) : NULL;
     bool tried = blame->suspect == SUSPECT_NONE || suspect_is_measured(why_suspect(why, blame->suspect));
     return g_strconcat(reason, tried ? "" : " (this was not tried alone)",
@@ -267,7 +267,7 @@ static int shown_index(NodeId node, const NodeId *shown, uint32_t count)
     return found ? (int)(found - shown) : -1;
 }
 
-guint why_for_page(JsonBuilder *json, const Why *why, const NodeId *shown, uint32_t count)
+guint why_for_page(JsonBuilder *json, const Why *why, const NodeId *shown, uint32_t count, SimTime origin)
 {
     g_autoptr(GHashTable) indexes = g_hash_table_new(g_str_hash, g_str_equal);
     g_autoptr(GPtrArray) reasons = g_ptr_array_new_with_free_func(g_free);
@@ -275,7 +275,7 @@ guint why_for_page(JsonBuilder *json, const Why *why, const NodeId *shown, uint3
     json_add(json, "why: { reason: [");
     for (uint32_t i = 0; i < count; i++) {
         const Blame *blame = &why->blames[shown ? shown[i] : i];
-        g_autofree char *reason = blame->cause == CAUSES ? NULL : page_reason(why, blame);
+        g_autofree char *reason = blame->cause == CAUSES ? NULL : page_reason(why, blame, origin);
         guint number = reason ? GPOINTER_TO_UINT(g_hash_table_lookup(indexes, reason)) : 0;
         if (reason && !number) {
             g_ptr_array_add(reasons, reason);
@@ -283,6 +283,11 @@ guint why_for_page(JsonBuilder *json, const Why *why, const NodeId *shown, uint3
         }
         json_add(json, "%d", (int)number - 1);
     }
+
+    json_add(json, "], late: [");
+    for (uint32_t i = 0; i < count; i++)
+        if (why->blames[shown ? shown[i] : i].cause == CAUSE_TOO_LATE)
+            json_add(json, "%d", i);
 
     json_add(json, "], parent: [");
     for (uint32_t i = 0; i < count; i++) {

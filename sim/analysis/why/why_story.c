@@ -41,7 +41,7 @@ static void add_miss(GString *text, const Why *why, const Story *story)
         return;
     }
 
-    g_autofree char *reason = why_reason(why, blame);
+    g_autofree char *reason = why_reason(why, blame, 0);
     bool own = blame->cause == CAUSE_NEVER_SENT;
     bool of_subscription = blame->cause == CAUSE_JOINING || blame->cause == CAUSE_LEFT;
     if (!story->path->len || own || of_subscription || blame->cause == CAUSE_SOURCE_DOWN) {

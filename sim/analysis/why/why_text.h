@@ -29,8 +29,9 @@ char *why_selection_text(const WhyQuestion *question);
 /* Says what happened at a node, or on a link if `other` is a node too: "link 2–7 was cut". */
 char *why_event(const Why *why, int cause, NodeId node, NodeId other);
 
-/* Says what a miss is charged to, as in "node 4 was down (since 0 s)". */
-char *why_reason(const Why *why, const Blame *blame);
+/* Says what a miss is charged to, as in "node 4 was down (since 0 s)".  That time counts from `origin`, which is 0
+ * or the time of the publication. */
+char *why_reason(const Why *why, const Blame *blame, SimTime origin);
 
 /* ---- the parts of a screen about one run ---- */
 
@@ -61,7 +62,8 @@ bool why_is_about_latency(const Why *why);
 /* Returns the indexes of the suspects, the one with the most misses first.  Free it. */
 int *why_suspects_order(const Why *why);
 
-/* Adds the member "why" for a page: { reasons: [text, …], reason: [index or -1, …], parent: [node or -1, …] }.  The
- * lists have one item for each of the `count` nodes in `shown`, which is ascending; NULL stands for all nodes.  Parents
- * are indexes in these lists.  The question must have had `each`.  Returns the number of reasons. */
-guint why_for_page(JsonBuilder *json, const Why *why, const NodeId *shown, uint32_t count);
+/* Adds the member "why" for a page: { reasons: [text, …], reason: [index or -1, …], parent: [node or -1, …], late:
+ * [node, …] }.  `reason` and `parent` have one item for each of the `count` nodes in `shown`, which is ascending; NULL
+ * stands for all nodes.  Nodes are indexes in these lists.  The question must have had `each`.  Returns the number of
+ * reasons. */
+guint why_for_page(JsonBuilder *json, const Why *why, const NodeId *shown, uint32_t count, SimTime origin);

@@ -70,3 +70,6 @@ GPtrArray *fact_phrases(const Param *params);
 
 /* Returns a text such as "flood, plumtree, or gossip with mode = push".  Free it. */
 char *protocols_with_trait(Trait trait);
+
+/* True if a section of the communication models sends its packets along the overlay. */
+bool scenario_routes_over_overlay(const Scenario *scenario);

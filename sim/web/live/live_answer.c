@@ -44,9 +44,7 @@ static void add_arrivals(JsonBuilder *json, const LiveWorld *world, const RunRes
 static const char *value_of(const LiveWorld *world, const char *kind, const char *name, const char *key,
                             const char *fallback)
 {
-    const Section *section = ini_section(world->text, section_kind(kind), name);
-    const Entry *entry = section ? section_entry(section, key) : NULL;
-    return entry ? entry->value : fallback;
+    return written_value_or(ini_section(world->text, section_kind(kind), name), key, fallback);
 }
 
 /* The value of a key of [network], if all variants have the same. */
@@ -174,17 +172,11 @@ char *live_answer_spread(const LiveWorld *world, const Plan *plan, guint variant
     json_add(json, "{ say: %s, variant: %d, messages: %f, copies: %f", "spread", variant,
              result_metric(result, "messages"), result_metric(result, "payload_messages"));
     add_arrivals(json, world, result);
-    json_add(json, "late: [");
-    for (guint i = 0; i < result->arrivals->len; i++) {
-        const ArrivalRow *row = &g_array_index(result->arrivals, ArrivalRow, i);
-        if (g_str_equal(row->reason, ARRIVAL_LATE)) json_add(json, "%d", row->node);
-    }
-    json_add(json, "]");
     add_non_members(json, world, result, plan->variants[variant]);
     double median = result_metric(result, "latency_p50_ms");
     if (!isnan(median))
         json_add(json, "latency: { p50: %f, p99: %f }", median, result_metric(result, "latency_p99_ms"));
-    if (why) why_for_page(json, why, NULL, why->nodes);
+    if (why) why_for_page(json, why, NULL, why->nodes, world->start);
     json_add(json, "published: %d, failures: [", world->is_published);
     for (guint i = 0; i < world->failures->len; i++) {
         const LiveFailure *failure = &g_array_index(world->failures, LiveFailure, i);

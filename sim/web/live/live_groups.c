@@ -17,14 +17,9 @@ static const Group *group_of(const Plan *plan, uint32_t variant)
     return group && group->topics == PARAM_NO_COUNT ? group : NULL;
 }
 
-static Section *variant_section(const LiveWorld *world, const char *name)
-{
-    return ini_section(world->text, section_kind("variant"), name);
-}
-
 static const char *group_name(const LiveWorld *world, const char *variant)
 {
-    return written_value(variant_section(world, variant), LIVE_GROUP_KEY);
+    return written_value(ini_section(world->text, section_kind("variant"), variant), LIVE_GROUP_KEY);
 }
 
 bool live_groups_adopt(LiveWorld *world, const Plan *original)
@@ -35,12 +30,7 @@ bool live_groups_adopt(LiveWorld *world, const Plan *original)
         if (!group)
             continue;
 
-        Section *section = variant_section(world, original->variants[v]);
-        if (!section) {
-            const Section added = ini_describe(world->text, "variant", original->variants[v], 0);
-            section = ini_add(world->text, &added);
-        }
-        live_text_add(world->text, section->entries, LIVE_GROUP_KEY, group->name);
+        live_text_set(world, original->variants[v], LIVE_GROUP_KEY "=%s", group->name);
         any = true;
     }
     return any;

@@ -75,6 +75,7 @@ char *live_answer_world(const LiveWorld *world, const Plan *plan, const GPtrArra
 char *live_answer_spread(const LiveWorld *world, const Plan *plan, guint variant, const RunResult *result,
                          const Why *why);
 char *live_answer_dots(const LiveWorld *world, const Plan *plan, const GPtrArray *results, double share);
+char *live_answer_talk(const LiveWorld *world, const Plan *plan, const char *results, GError **error);
 
 /* ---- writing the state of the page as a scenario file (live_text.c) ---- */
 
@@ -88,7 +89,7 @@ Ini *live_text_with(const Ini *text, const char *variant, char *const *overrides
 void live_text_set(LiveWorld *world, const char *variant, const char *format, ...) G_GNUC_PRINTF(3, 4);
 
 /* Removes the sections and keys that the live page does not use, such as [sweep], or that it sets itself.  Returns
- * a sentence that names these sections, or "".  Free it. */
+ * sentences on what the page ignores, or "".  Free it. */
 char *live_text_reduce(Ini *text, bool has_models);
 void live_text_add(Ini *text, GArray *entries, const char *key, const char *value);    /* adds a key to a section */
 /* Writes a section of the scenario, including the additional lines in `more`. */
@@ -100,10 +101,10 @@ char *live_text(const LiveWorld *world, uint64_t seed, double share);
 
 /* ---- communication models, for which the page shows a sequence chart (live_talk.c) ---- */
 
-/* Adds a [failure] section with this `kind` (process-crash, host-crash or link-down) and `target`.  `at` is in ms.  If
- * the section is invalid, changes nothing, returns false and sets *error. */
-bool live_talk_fail(LiveWorld *world, const char *kind, const char *target, double at, GError **error);
-void live_talk_clear(LiveWorld *world);         /* removes all failures, also those of the scenario */
+/* Adds a [failure] section with this `kind` (process-crash, host-crash or link-down) and `target`.  Times are in ms. */
+bool live_talk_fail(Ini *text, const char *kind, const char *target, double at, GError **error);
+void live_talk_restore(Ini *text, const char *name, double after);      /* ends a failure so long after its start */
+void live_talk_remove(Ini *text, const char *name);     /* NULL: all failures, also those of the scenario */
 
 char *live_talk_text(const LiveWorld *world);   /* text of the scenario with all failures */
 /* Runs the scenario and returns its charts as JSON: {"say":"talk", …}.  On failure, returns NULL and sets *error. */

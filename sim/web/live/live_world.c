@@ -18,7 +18,7 @@
 
 enum { MOST_NODES = 5000, MOST_FAILURES = 20000, MOST_REPEATS = 100, MOST_CHART_BYTES = 32 << 20 };
 static const double MOST_MESSAGES = 5e6;                /* limit per run, so that a run takes only a few seconds */
-static const double LONGEST_TIME = 1e7;                 /* latest time that a viewer can choose, ms */
+static const double LONGEST_TIME = 1e9;                 /* latest time that a viewer can choose, ms */
 
 static const char tree_and_mesh[] =
     "[scenario]\ntitle = A tree and a mesh\ndrain = 20 s\n"
@@ -431,18 +431,29 @@ static bool do_set(const Request *request)
     return plan && send_all(request);
 }
 
-/* Handles a message about communication models, such as
- * {"do":"break","kind":"process-crash","target":"server","at":1500}. */
+/* Handles a message about communication models, such as {"do":"break","kind":"host-crash","target":"n0","at":1500}
+ * or {"do":"restore","name":"live-1","after":2000}.  If the changed scenario cannot run, the old one stays. */
 static bool handle_talk(const Request *request, const char *action)
 {
-    LiveWorld *world = request->world;
-    double at = number(request, "at", 0, LONGEST_TIME, 0);
     if (g_strcmp0(action, "save") == 0) return do_save(request);
     if (g_strcmp0(action, "reset") == 0) return do_reset(request);
-    if (g_strcmp0(action, "repair") == 0) live_talk_clear(world);
-    if (g_strcmp0(action, "break") == 0 &&
-        !live_talk_fail(world, text(request, "kind"), text(request, "target"), at, request->error)) return false;
-    return send_all(request);
+
+    Ini *before = request->world->text, *changed = live_text_with(before, NULL, NULL);
+    const char *name = text(request, "name");
+    bool is_valid = true;
+    if (g_strcmp0(action, "repair") == 0)
+        live_talk_remove(changed, name);
+    else if (g_strcmp0(action, "restore") == 0 && name)
+        live_talk_restore(changed, name, number(request, "after", 0, LONGEST_TIME, 0));
+    else if (g_strcmp0(action, "break") == 0)
+        is_valid = live_talk_fail(changed, text(request, "kind"), text(request, "target"),
+                                  number(request, "at", 0, LONGEST_TIME, 0), request->error);
+
+    request->world->text = changed;
+    is_valid = is_valid && send_all(request);
+    request->world->text = is_valid ? changed : before;
+    ini_free(is_valid ? before : changed);
+    return is_valid;
 }
 
 void live_world_look(LiveWorld *world, GPtrArray *answers)

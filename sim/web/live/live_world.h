@@ -16,7 +16,7 @@ typedef struct LiveWorld LiveWorld;
 LiveWorld *live_world_open(const char *path, GError **error);
 void live_world_free(LiveWorld *world);
 
-/* A sentence that names the sections of the scenario that the page does not use; "" if there are none. */
+/* Sentences on the settings of the scenario that the page does not use; "" if there are none. */
 const char *live_world_left_out(const LiveWorld *world);
 
 /* Appends the first messages for a new viewer to `answers`: the overlays, the settings that a viewer

@@ -72,7 +72,7 @@ function sweepChart(box, spec) {
         }
         lines.forEach(drawLine);
         if (lines.length > 1) drawNames(w - right + 12, right - 14);
-        marker = el(svg, "g");
+        marker = el(svg, "g", { class: "choice" });
         drawMarker();
         if (spec.placed) spec.placed(xs);
     }
@@ -142,7 +142,8 @@ function sweepChart(box, spec) {
         const isFree = (at) => at >= half && at <= floor - half + 4 && taken.every(([top, bottom]) => bottom < at - half || top > at + half);
         return places.filter(isFree).sort((a, b) => Math.abs(a - wanted) - Math.abs(b - wanted))[0] ?? null;
     }
-    /* Writes each value next to the marker, at the nearest place that no curve crosses.  Writes equal values only once. */
+    /* Writes each value next to the marker, and equal values only once.  A text avoids the curves if that moves it by at
+     * most one line.  The texts keep the order of their values. */
     function drawValues(labels, cx) {
         const size = box.clientWidth < 420 ? 17 : 22;
         const style = `font-size:${size}px;font-weight:640`;
@@ -152,12 +153,18 @@ function sweepChart(box, spec) {
         const sides = fitting.length ? fitting : [all[cx - xs[0] > xs[last] - cx ? 1 : 0]];
         for (const side of sides) side.taken = spansBetween(side.from, side.to);
 
-        for (const { line, text, p } of labels) {
-            const wanted = y.pinned(p[0]);
-            const offers = sides.map((side) => ({ side, at: freePlace(wanted, size, side.taken) })).filter(({ at }) => at !== null);
-            const { side, at } = offers.sort((a, b) => Math.abs(a.at - wanted) - Math.abs(b.at - wanted))[0] ?? { side: sides[0], at: wanted };
-            side.taken.push([at - size / 2, at + size / 2]);
-            if (Math.abs(at - wanted) > 1.5 * size)             /* a distant text needs a line to its mark */
+        const texts = labels.map((label) => ({ ...label, wanted: y.pinned(label.p[0]) })).sort((a, b) => a.wanted - b.wanted);
+        texts.forEach((text, i) => {
+            const away = ({ at }) => Math.abs(at - text.wanted);
+            const offers = sides.map((side) => ({ side, at: freePlace(text.wanted, size, side.taken) }))
+                .filter((offer) => offer.at !== null && away(offer) <= size);
+            const { side, at } = offers.sort((a, b) => away(a) - away(b))[0] ?? { side: sides[0], at: text.wanted };
+            text.side = side, text.y = Math.max(at, texts[i - 1]?.y ?? 0);
+        });
+        apart(texts, size + 2, floor - size / 2 + 2);
+
+        for (const { line, text, wanted, side, y: at } of texts) {
+            if (Math.abs(at - wanted) > size / 2)               /* a distant text needs a line to its mark */
                 el(marker, "line", { x1: cx, y1: wanted, x2: cx + (side.left ? -12 : 12), y2: at, stroke: "var(--soft)" });
             const attributes = { class: `halo value ${line ? `v${line.color}` : ""}`, x: cx + (side.left ? -14 : 14), y: at + size * .36,
                 "text-anchor": side.left ? "end" : "start" };
@@ -209,7 +216,7 @@ function rowChart(box, spec) {
         const away = Math.min(15, step * .36);
         const radio = { role: "radio", "aria-label": `${line.name}: ${p ? p[3] : line.missing[0] || "no data"}` };
         const g = el(svg, "g", { class: `v${line.color}`, ...radio });
-        const back = el(g, "rect", { x: 0, y: step * i + 1, width: w, height: step - 2, rx: 7, fill: "transparent" });
+        const back = el(g, "rect", { class: "choice", x: 0, y: step * i + 1, width: w, height: step - 2, rx: 7, fill: "transparent" });
         if (p) {
             drawRuns(g, spec, line, 0, (value, k) => [x.pinned(value), y + (k % 2 ? away : -away)]);
             if (!spec.scale.log && x.has(0))                    /* a bar must start at 0 */

@@ -59,6 +59,8 @@ const group = (number) => {
     return whole.replace(/\B(?=(\d{3})+(?!\d))/g, ",") + (part ? `.${part}` : "");
 };
 
+const counted = (count, one, many) => `${group(count)} ${count === 1 ? one : many}`;
+
 /* The unit in which times up to `most` ms are easy to read: [its size in ms, its name]. */
 const unitOf = (most) => most >= 600e3 ? [60e3, "min"] : most >= 5000 ? [1000, "s"] : most >= 2 || !most ? [1, "ms"] : [1e-3, "µs"];
 

@@ -1,8 +1,8 @@
 /* The live page.  The program simulates a whole publication at once and sends it; the page plays it slowly. */
 "use strict";
-const MOST = .6, LINK_REACH = 7, EARLIER_CURVES = 2, LABEL_WIDTH = 46, FIRST_MS = .001;
+const FIRST_MS = .001;
 const socket = new WebSocket(`ws://${location.host}${location.pathname}live?${windowSecret()}`), send = (message) => socket.send(JSON.stringify(message));
-const live = { world: null, panels: [], failures: [], published: false, starts: false, recorded: false, drives: false };
+const live = { world: null, panels: [], failures: [], published: false, starts: false, recorded: "", lastDots: [], drives: false };
 const slider = el($("#axis"), "input", { type: "range", min: 0, max: MOST, step: .01, value: 0, "aria-label": "share of the nodes crashed" });
 const labels = [0, .1, .2, .3, .4, .5, .6].map((v) => [v, el($("#axis"), "span", {}, `${Math.round(v * 100)}\u00a0%`)]);
 const timeline = new Timeline($("#time"), $("#play"), { seconds: 8, go: moment, steered });
@@ -41,13 +41,13 @@ const said = {
         panel.messages = message.messages, panel.copies = message.copies;
         panel.latency = message.latency;
         panel.spread = { at: live.published ? message.at : none, by: live.published ? message.by : none.map(() => -1),
-            why: message.why, aside: message.aside, late: message.late, outages: live.failures.map(outageOf),
+            why: message.why, aside: message.aside, outages: live.failures.map(outageOf),
             down: openFailures().filter((f) => f[1] < 0).map((f) => f[0]), cuts: openFailures().filter((f) => f[1] >= 0).flatMap((f) => [f[0], f[1]]) };
         panel.overlay.show(panel.spread);
         if (!live.published) panel.overlay.over = Infinity;
         if (message.variant === live.panels.length - 1) refresh();
     },
-    play() { timeline.pause(), live.starts = true, live.recorded = false; },
+    play() { timeline.pause(), live.starts = true, live.recorded = live.tapped = ""; },
     replay({ state: { part, speed, playing, recorded }, age }) {
         if (live.drives) return;
         setSpeed(speed), live.recorded = recorded;
@@ -56,10 +56,7 @@ const said = {
         timeline.go(timeline.after(part * timeline.end, playing ? age / 1e6 : 0));
         if (playing && isSpreading()) timeline.play();
     },
-    dots({ share, variants }) {
-        variants.forEach(({ reached, setting }, i) => reached >= 0 && dotsOf(live.panels[i], setting).push([share, reached]));
-        cancelAnimationFrame(live.drawing), live.drawing = requestAnimationFrame(draw);      /* many may follow */
-    },
+    dots: addDots,
     scenario(message) {
         if (!live.drives) return;
         $("#ini").textContent = message.text;
@@ -78,13 +75,7 @@ const said = {
         tip.hide(), showPart("talk");
         $("#title").textContent = `Live: ${message.title}`, $("#without").textContent = message.without;
         $("#answer").textContent = "Let a process, a host or a link fail: what do the others notice, and when?";
-        live.talk = message, fillTargets();
-        $("#charts").replaceChildren();
-        message.charts.forEach((chart, i) => {
-            if (!chart) return;
-            if (message.variants.length > 1) el($("#charts"), "h2", {}, message.variants[i]);
-            new Sequence(el($("#charts"), "div", { class: "talk" })).show(chart);
-        });
+        showTalk(message);
     },
     problem(message) {
         complain(message.text);
@@ -179,22 +170,12 @@ function makePanel(variant, i) {
     const delay = el(results, "p", { class: "latency" }), cost = el(results, "p", { class: "cost" });
     const canvas = el(box, "div", { class: "canvas" });
     const overlay = new Overlay(canvas, { nodes, source, links: variant.links, names: live.world.numbers }, variant.by, `v${i % 12}`);
+    overlay.offersLinks = true;
     overlay.listen(hover, { ArrowLeft: -1, ArrowUp: -1, ArrowRight: 1, ArrowDown: 1 });
-    overlay.canvas.addEventListener("click", (event) => strike(overlay, event));
+    overlay.canvas.addEventListener("click", () => strike(overlay));
     overlay.canvas.addEventListener("keydown", (event) => { if (event.key === "Enter" && overlay.hover >= 0) toggle(overlay.hover); });
     return { name: variant.label, overlay, counts, delay, cost, messages: 0, copies: 0, setting: variant.setting, dots: [], earlier: [] };
 }
-
-/* Dots of different settings must not form one curve.  Returns those of this setting; its curve becomes the latest. */
-function dotsOf(panel, setting) {
-    if (!differences(setting, panel.setting).length) return panel.dots;
-    const curve = panel.earlier.find((old) => !differences(old.setting, setting).length) ?? { setting, dots: [] };
-    panel.earlier = [...panel.earlier.filter((old) => old !== curve), curve];
-    return curve.dots;
-}
-
-const differences = (setting, other) => Object.keys(setting).filter((key) => setting[key] !== other[key])
-    .map((key) => key === "loss" ? `loss ${setting.loss}` : setting[key]);
 
 function fillNetwork() {
     const { choices, variants: [{ setting }] } = live.world;
@@ -203,42 +184,47 @@ function fillNetwork() {
         select($("#network"), key, choices[key], setting[key], (value) => choose({ section: "network", key, value }));
 }
 
-function hover(node, from) {
-    for (const { overlay } of live.panels) if (overlay.hover !== node) overlay.hover = node, overlay.draw();
-    live.pointed = node < 0 ? null : from;
-    if (node < 0) return tip.hide();
-    const state = from.state();
-    const at = from.at[node], down = state.down.has(node), offer = (verb) => live.drives ? `: click to ${verb} it` : "";
-    from.tell(node, [node === live.world.source ? "the source; it stays up" : down ? `down${offer("repair")}`
-        : live.published && at >= 0 && at <= from.time ? `reached after ${duration(at)}, ${from.path(node).length - 1} hops` : `up${offer("crash")}`,
-    ...state.aside.has(node) ? [from.asideWords] : [],
-    ...live.published && !down && from.time >= from.over ? from.story(node) : []]);
+/* Selects a node in all overlays, or a link in the overlay `from`, and says what a click does. */
+function hover(node, from, link = null) {
+    for (const { overlay } of live.panels) overlay.highlight(node, overlay === from ? link : null);
+    live.pointed = node < 0 && !link ? null : from;
+    if (!live.pointed) return tip.hide();
+
+    const offer = (verb) => live.drives ? [`${live.isTouch ? "tap again" : "click"} to ${verb} it`] : [];
+    if (link) return from.tellLink(link, isShownDown(...link) ? ["cut", ...offer("repair")] : offer("cut"));
+    if (node === live.world.source) return from.tell(node, ["the source; it stays up"]);
+    from.tell(node, isShownDown(node) ? ["down", ...offer("repair")] : [...describeNode(from, node), ...offer("crash")]);
+}
+/* Returns lines on a node that is up. */
+function describeNode(overlay, node) {
+    const at = overlay.at[node];
+    if (overlay.state().aside.has(node)) return [overlay.asideWords];
+    if (live.published && at >= 0 && at <= overlay.time)
+        return [`reached after ${duration(at)}, ${counted(overlay.path(node).length - 1, "hop", "hops")}`];
+    if (!live.published || overlay.time < overlay.over) return ["up"];
+    return [overlay.late.includes(node) ? "too late" : "up, but not reached", ...overlay.story(node)];
 }
 function toggle(node) {
     if (!live.drives || node === live.world.source) return;
     send({ do: isShownDown(node) ? "revive" : "fail", nodes: [node], at: now() });
 }
-/* Crashes or repairs the node under the pointer, or else the nearest link. */
-function strike(overlay, event) {
-    const node = overlay.pick(event), box = overlay.canvas.getBoundingClientRect(), x = event.clientX - box.left, y = event.clientY - box.top;
-    if (node >= 0) return toggle(node);
-    let best = null, least = LINK_REACH;
-    for (let i = 0; i < overlay.links.length; i += 2) {
-        const [a, b] = [overlay.links[i], overlay.links[i + 1]], dx = overlay.px[b] - overlay.px[a], dy = overlay.py[b] - overlay.py[a];
-        const part = Math.max(0, Math.min(1, ((x - overlay.px[a]) * dx + (y - overlay.py[a]) * dy) / (dx * dx + dy * dy || 1)));
-        const away = Math.hypot(x - overlay.px[a] - part * dx, y - overlay.py[a] - part * dy);
-        if (away < least) least = away, best = [Math.min(a, b), Math.max(a, b)];
-    }
-    if (!best || !live.drives) return;
-    send({ do: isShownDown(...best) ? "revive" : "fail", link: best, at: now() });
+/* Lets the selected node or link fail, or repairs it.  A finger cannot hover, so its first tap only shows the tooltip. */
+function strike({ hover: node, link }) {
+    const target = String(link ?? node), isConfirmed = !live.isTouch || live.tapped === target;
+    live.tapped = target;
+    if (!isConfirmed || !live.drives) return;
+
+    if (link) send({ do: isShownDown(...link) ? "revive" : "fail", link, at: now() });
+    else if (node >= 0) toggle(node);
 }
+addEventListener("pointerdown", (event) => { live.isTouch = event.pointerType === "touch"; });
 
 /* ---- the publication over time ---- */
 
 /* Tells the other viewers where the replay is. */
 function steered() {
     if (!live.drives) return;
-    if (!isSpreading()) record();
+    if (!isSpreading() || live.recorded) record();
     send({ do: "replay", part: timeline.time / timeline.end, speed: timeline.speed, playing: !!timeline.playing, recorded: live.recorded });
 }
 function setSpeed(speed) { timeline.speed = speed, $("#speed").value = speed; }
@@ -254,7 +240,7 @@ function refresh() {
     timeline.go(timeline.time);
     if (live.starts) live.starts = false, timeline.play();
     if (live.published) steered();
-    if (live.pointed && tip.isShown()) hover(live.pointed.hover, live.pointed);
+    if (live.pointed && tip.isShown()) hover(live.pointed.hover, live.pointed, live.pointed.link);
     enableControls(), draw(), keep();
 }
 function moment(time, end) {
@@ -268,13 +254,20 @@ function moment(time, end) {
     if (!isSpreading()) say();
     else $("#answer").textContent = `The publication spreads.${live.drives ? " Click a node to crash it on the way." : ""}`;
 }
-/* Counts as the legends do: the nodes that are up at the end.  `late` of the `down` nodes crashed on the way. */
+/* Counts as the legends do: the nodes that are up at the end. */
 function outcome({ overlay }) {
-    const late = openFailures().filter((f) => f[1] < 0 && f[2] > 0).length, { reached, up } = overlay.counts(Infinity);
-    return { down: overlay.down.size, late, others: up, reached };
+    const { reached, up } = overlay.counts(Infinity);
+    return { down: overlay.down.size, others: up, reached };
 }
 
-const counted = (count, one, many) => `${group(count)} ${count === 1 ? one : many}`;
+/* A change at the first moment of the replay counts as one before the publication. */
+const failuresOfReplay = () => live.failures.filter((f) => f[3] < 0 || f[3] > FIRST_MS);
+
+/* Counts the nodes that were down before the publication, and those that crashed or were restored on the way. */
+function crashes() {
+    const nodes = failuresOfReplay().filter((f) => f[1] < 0), crashed = nodes.filter((f) => f[2] > FIRST_MS).length;
+    return { before: nodes.length - crashed, crashed, restored: nodes.filter((f) => f[3] >= 0).length };
+}
 
 const latencyOf = ({ latency }) => latency ? `latency p50 ${duration(latency.p50)}, p99 ${duration(latency.p99)}` : "latency: no deliveries";
 
@@ -284,31 +277,28 @@ function costOf({ overlay, messages, copies }) {
     return `${counted(copies, "copy", "copies")}${each}${messages > copies ? `, ${group(messages - copies)} control` : ""}`;
 }
 
-/* The server keeps the dots, and sends them to all viewers.  The chart is about crashes, so a publication with cut links
- * adds none. */
-function record() {
-    if (!live.published || live.recorded || live.starts) return;
-    live.recorded = true;
-    if (openFailures().some((f) => f[1] >= 0)) return;
-    const variants = live.panels.map((panel) => {
-        const { others, reached } = outcome(panel);
-        return { reached: others ? reached / others : -1, setting: panel.setting };
-    });
-    send({ do: "dots", say: "dots", share: outcome(live.panels[0]).down / live.world.nodes, variants });
-}
 /* Sends a message that ends the replay.  Its publication still gets its dots. */
 function moveOn(message) { record(), send(message); }
+
+/* For example "3 of 121 nodes are down", or "1 node was down, and 1 node was restored on the way". */
+function describeCrashes() {
+    const { before, crashed, restored } = crashes(), { nodes } = live.world;
+    const changes = [...crashed ? [`${counted(crashed, "node", "nodes")} crashed`] : [],
+        ...restored ? [`${counted(restored, "node was", "nodes were")} restored`] : []];
+    if (!changes.length) return before ? `${group(before)} of ${group(nodes)} nodes ${before > 1 ? "are" : "is"} down` : "No node is down";
+    return `${before ? `${counted(before, "node was", "nodes were")} down, and ` : ""}${changes.join(" and ")} on the way`;
+}
+function describeCuts() {
+    const links = failuresOfReplay().filter((f) => f[1] >= 0), repaired = links.filter((f) => f[3] >= 0).length;
+    return (links.length > repaired ? `${counted(links.length - repaired, "link is", "links are")} cut. ` : "")
+        + (repaired ? `${counted(repaired, "link was", "links were")} cut for a time. ` : "");
+}
 
 function say() {
     const box = $("#answer");
     if (!live.panels.length) return;
     if (!live.published) { box.textContent = "Crash some nodes, then publish: how do delivery ratio, latency and cost change?"; return; }
-    const { down, late } = outcome(live.panels[0]), before = down - late;
-    const crashed = `${counted(late, "node", "nodes")} crashed on the way`;
-    box.replaceChildren(!late ? `${before ? `${group(before)} of ${group(live.world.nodes)} nodes ${before > 1 ? "are" : "is"}` : "No node is"} down: `
-        : before ? `${counted(before, "node was", "nodes were")} down, and ${crashed}: ` : `${crashed}: `);
-    const cuts = live.panels[0].spread.cuts.length / 2;
-    if (cuts) box.prepend(`${counted(cuts, "link is", "links are")} cut. `);
+    box.replaceChildren(`${describeCuts()}${describeCrashes()}: `);
     live.panels.forEach((panel, i) => {
         const { reached, others } = outcome(panel), { copies, messages } = panel, small = messages - copies;
         const cost = small ? `${counted(copies, "copy", "copies")} and ${counted(small, "control message", "control messages")}`
@@ -319,62 +309,6 @@ function say() {
             i === live.panels.length - 1 ? "." : "; ");
     });
 }
-
-/* ---- one dot for each publication; a line joins their means ---- */
-
-function draw() {
-    const box = $("#chart"), w = box.clientWidth, h = box.clientHeight;
-    if (!w || !live.panels.length) return;
-    box.replaceChildren();
-    const svg = el(box, "svg", { width: w, height: h, role: "img", "aria-label": "delivery ratio versus nodes crashed" });
-    const earlier = live.panels.flatMap((p, i) => p.earlier.slice(-EARLIER_CURVES).map(({ setting, dots }) =>
-        ({ i, dots, name: `${p.name}, ${differences(setting, p.setting).join(", ")}`, old: true })));
-    const curves = [...earlier, ...live.panels.map(({ name, dots }, i) => ({ i, name, dots }))];
-    const style = (curve) => curve.old ? "font-size:12px" : "font-size:15px;font-weight:640;fill:var(--t)";
-    const names = Math.min(.4 * w, Math.max(...curves.map((curve) => widest(svg, [curve.name], style(curve))))) + 14;
-    const x = linear(0, MOST, 56, w - names), y = linear(0, 1, h - 14, 36);
-    el(svg, "text", { class: "y-label", x: 0, y: 16, style: "fill:var(--ink)" }, "delivery ratio");
-    for (const v of [0, .2, .4, .6, .8, 1]) {
-        el(svg, "line", { x1: 46, x2: w - names, y1: y(v), y2: y(v), stroke: "var(--rule)" });
-        el(svg, "text", { x: 38, y: y(v) + 4.5, "text-anchor": "end" }, `${Math.round(v * 100)}\u00a0%`);
-    }
-    slider.style.left = `${x(0) - 12}px`, slider.style.width = `${x(MOST) - x(0) + 24}px`;
-    const isCrowded = x(.1) - x(0) < LABEL_WIDTH;
-    labels.forEach(([v, label], i) => { label.style.left = `${x(v)}px`, label.hidden = isCrowded && i % 2 === 1; });
-    el(svg, "line", { x1: x(+slider.value), x2: x(+slider.value), y1: 28, y2: h, stroke: "var(--ink)", "stroke-width": 1.5 });
-    const ends = curves.map((curve) => drawDots(svg, curve, x, y)).filter(Boolean);
-    apart(ends, 18, y(0));
-    for (const end of ends)
-        shorten(el(svg, "text", { class: `v${end.i % 12}`, x: w - names + 8, y: end.y + 5, style: style(end) }, end.name), names - 8);
-}
-
-/* An earlier curve is pale. */
-function drawDots(svg, { i, name, dots, old }, x, y) {
-    const g = el(svg, "g", { class: `curve v${i % 12}`, opacity: old ? .3 : 1 }), bins = new Map();
-    for (const [a, b] of dots) {
-        const bin = Math.round(a * 20);
-        bins.set(bin, [...(bins.get(bin) || []), [a, b]]);
-        el(g, "path", { d: shape(i, 3.6), transform: `translate(${x(Math.min(a, MOST))},${y(b)})`, fill: "var(--c)", "fill-opacity": .45 });
-    }
-    const mean = (bin, k) => bin.reduce((sum, dot) => sum + dot[k], 0) / bin.length;
-    const means = [...bins.values()].map((bin) => [mean(bin, 0), mean(bin, 1)]).sort((a, b) => a[0] - b[0]);
-    if (means.length > 1) el(g, "path", { d: `M${means.map(([a, b]) => `${x(Math.min(a, MOST))},${y(b)}`).join("L")}`, fill: "none", stroke: "var(--c)", "stroke-width": 2.5, "stroke-dasharray": dash(i) });
-    return means.length ? { i, name, old, y: y(means.at(-1)[1]) } : null;
-}
-
-/* ---- processes that communicate ---- */
-
-function fillTargets() {
-    const { nodes, numbers, processes } = live.talk, kind = $("#kind").value, hosts = Array.from({ length: Math.min(nodes, 50) }, (_, n) => numbers ? numbers[n] : n), box = $("#target"), before = box.value;
-    const targets = kind === "process-crash" ? processes : kind === "host-crash" ? hosts.map((n) => `n${n}`) : hosts.flatMap((a, i) => hosts.slice(i + 1).map((b) => `${a}-${b}`));
-    box.replaceChildren();
-    for (const target of targets.slice(0, 300)) el(box, "option", { value: target }, target);
-    if (targets.includes(before)) box.value = before;
-}
-$("#kind").addEventListener("change", fillTargets);
-$("#break").addEventListener("click", () => send({ do: "break", kind: $("#kind").value, target: $("#target").value, at: +$("#at").value }));
-$("#repair").addEventListener("click", () => send({ do: "repair" }));
-$("#keep").addEventListener("click", () => send({ do: "save" }));
 
 /* ---- buttons ---- */
 
@@ -391,7 +325,7 @@ $("#save").addEventListener("click", () => send({ do: "save" }));
 $("#speed").addEventListener("change", () => { setSpeed(+$("#speed").value), steered(); });
 for (const button of document.querySelectorAll(".reset")) button.addEventListener("click", () => {
     for (const name of [...chosen.keys()]) chosen.delete(name);
-    live.recorded = true, send({ do: "reset" });
+    timeline.pause(), send({ do: "reset" });
 });
 document.addEventListener("keydown", (event) => {
     if (event.key === "Escape") hover(-1);

@@ -3,6 +3,7 @@
 "use strict";
 
 const FEW = 30;                 /* maximum number of nodes whose names are written next to them */
+const REACH = 7;                /* px; so far from a node or link, the pointer still selects it */
 
 /* Builds a tree with the source as its root, and returns the depth and the children of each node.  The edges are the
  * paths of the publication if it reached every node or if there are no links.  Otherwise they are overlay links. */
@@ -122,7 +123,7 @@ function place(world, by) {
 class Overlay {
     constructor(box, world, by, color) {
         Object.assign(this, world, place(world, by), { box, color, dense: world.links.length / 2 > world.nodes * 1.5, time: Infinity,
-            hover: -1 });
+            hover: -1, link: null, offersLinks: false });
         box.classList.add(color);
         this.canvas = el(box, "canvas", { role: "img", tabindex: 0 });
         this.pen = this.canvas.getContext("2d");
@@ -141,7 +142,8 @@ class Overlay {
         const named = this.names && this.nodes <= FEW;
         const margin = named ? Math.min(w * .3, Math.max(...this.names.map((name) => this.pen.measureText(name).width)) + 8) : 0;
         const radius = Math.min(w, h) / 2 - 3;
-        this.dot = Math.min(named ? 8 : 11, Math.max(1, radius * Math.sqrt(Math.PI / this.nodes) * .31));
+        const share = this.offersLinks ? .25 : .31;             /* larger nodes would cover the short links */
+        this.dot = Math.min(named ? 8 : 11, Math.max(1, radius * Math.sqrt(Math.PI / this.nodes) * share));
         this.px = Array.from(this.x, (v) => w / 2 + v * (radius - this.dot - margin));
         this.py = Array.from(this.y, (v) => h / 2 + v * (radius - this.dot - (named ? 20 : 0)));
         this.colour = Object.fromEntries(["c", "down", "cut", "ink", "faint",
@@ -153,7 +155,8 @@ class Overlay {
      * aside: nodes that are not members; late: nodes that got it after the deadline; cuts: failed links.  These
      * apply at the end.  outages, if known: the failures over time, as { node, other (-1: no link), from, until }. */
     show({ at, by, down, later = 0, unsure = 0, aside = [], late = [], cuts = [], why = null, outages = null }) {
-        Object.assign(this, { at, by, cuts, why, later, late, outages, down: new Set(down), over: Math.max(...at) });
+        Object.assign(this, { at, by, cuts, why, later, outages, down: new Set(down), over: Math.max(...at) });
+        this.late = [...new Set([...late, ...why?.late ?? []])];        /* `why` also knows the late copies that never arrived */
         this.nonMembers = aside;
         this.aside = new Set(aside.filter((n) => !this.down.has(n)));
         this.asideWords = unsure ? "cut off or not a member" : "not a member";
@@ -259,6 +262,7 @@ class Overlay {
         this.drawCuts(state), this.drawCopies(dim), this.drawNodes(state, dim), this.drawDown(state, dim);
         pen.globalAlpha = 1;
         if (this.hover >= 0) this.drawPath();
+        if (this.link) pen.strokeStyle = this.colour.ink, pen.lineWidth = 3, this.pairs(pen, this.link);
         this.drawSource();
         if (this.names && this.nodes <= FEW) this.drawNames();
     }
@@ -347,15 +351,35 @@ class Overlay {
         pen.closePath();
         pen.fill(), pen.stroke();
     }
-    /* The node under the pointer, or -1. */
+    /* Returns the node that is nearest to a point, and the distance from its edge. */
+    nearestNode(x, y) {
+        const distances = this.px.map((_, n) => Math.hypot(this.px[n] - x, this.py[n] - y)), least = Math.min(...distances);
+        return { node: distances.indexOf(least), away: least - this.dot };
+    }
+    /* The same for a link, which is [lower node, higher node]. */
+    nearestLink(x, y) {
+        const { px, py, links } = this;
+        let nearest = { link: null, away: Infinity };
+        for (let i = 0; i < links.length; i += 2) {
+            const a = links[i], b = links[i + 1], dx = px[b] - px[a], dy = py[b] - py[a];
+            const part = Math.max(0, Math.min(1, ((x - px[a]) * dx + (y - py[a]) * dy) / (dx * dx + dy * dy || 1)));
+            const away = Math.hypot(x - px[a] - part * dx, y - py[a] - part * dy);
+            if (away < nearest.away) nearest = { link: [Math.min(a, b), Math.max(a, b)], away };
+        }
+        return nearest;
+    }
+    /* Returns the node under the pointer, or -1, and else the link, or null.  The nearer one wins.  A finger is too
+     * coarse for that, so it selects any node within reach. */
     pick(event) {
         const box = this.canvas.getBoundingClientRect(), x = event.clientX - box.left, y = event.clientY - box.top;
-        let best = -1, least = (this.dot + 7) ** 2;
-        for (let n = 0; n < this.nodes; n++) {
-            const d = (this.px[n] - x) ** 2 + (this.py[n] - y) ** 2;
-            if (d < least) least = d, best = n;
-        }
-        return best;
+        const { node, away } = this.nearestNode(x, y), edge = this.offersLinks ? this.nearestLink(x, y) : { away: Infinity };
+        if (away < REACH && (away < edge.away || event.pointerType === "touch")) return { node, link: null };
+        return { node: -1, link: edge.away < REACH ? edge.link : null };
+    }
+    highlight(node, link = null) {
+        if (node === this.hover && String(link) === String(this.link)) return;
+        this.hover = node, this.link = link;
+        this.draw();
     }
     /* Returns the node that is `step` places after the selected one.  The reached nodes come first, by their time, and
      * the missed ones last. */
@@ -364,11 +388,14 @@ class Overlay {
         const all = [...this.order, ...rest.filter((n) => !isMissed(n)), ...rest.filter(isMissed)];
         return all.at((Math.max(0, all.indexOf(this.hover)) + step) % all.length);
     }
-    /* Calls select(node, overlay) when the pointer or a key selects a node, and with -1 when the selection ends.
+    /* Calls select(node, overlay, link) when the pointer or a key selects something, and with -1 when the selection ends.
      * `steps` has the step of each key. */
     listen(select, steps = { ArrowUp: -1, ArrowDown: 1 }) {
         const { canvas } = this;
-        for (const type of ["pointermove", "click"]) canvas.addEventListener(type, (event) => select(this.pick(event), this));
+        for (const type of ["pointermove", "click"]) canvas.addEventListener(type, (event) => {
+            const { node, link } = this.pick(event);
+            select(node, this, link);
+        });
         for (const type of ["pointerleave", "blur"]) canvas.addEventListener(type, () => select(-1, this));
         canvas.addEventListener("keydown", (event) => {
             if (steps[event.key]) event.preventDefault(), select(this.next(steps[event.key]), this);
@@ -378,5 +405,9 @@ class Overlay {
     tell(node, lines) {
         const box = this.canvas.getBoundingClientRect();
         tip.show(box.left + this.px[node], box.top + this.py[node], this.name(node), lines, this.y[node] < 0 ? -1 : 1);
+    }
+    tellLink([a, b], lines) {
+        const box = this.canvas.getBoundingClientRect();
+        tip.show(box.left + (this.px[a] + this.px[b]) / 2, box.top + Math.min(this.py[a], this.py[b]), `${this.name(a)}–${this.name(b)}`, lines, -1);
     }
 }

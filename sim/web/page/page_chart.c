@@ -7,8 +7,7 @@
  *                      "focus": [node, …],                        the nodes whose lifelines are shown first
  *                      "columns": [{ "node", "number": text, "names": [text, …] }],
  *                      "rows": [[begin, end, from, to, fate, text, plain text, packets, flags, note, …], …],
- *                      "bars": [[column, begin, end, works], …], "outages": [[column, begin, end, what], …],
- *                      "lines": [[time, text], …] }]
+ *                      "marks": [[kind, column, begin, end, label], …] }]
  *
  * Times are in ns; an end of -1 means the end of the run.  figure/sequence/chart.h explains the fields.
  */
@@ -53,22 +52,14 @@ static void add_rows(JsonBuilder *json, const Chart *chart, guint count)
 /* Adds the bars, outages and lines that begin at the time `last` or earlier. */
 static void add_marks(JsonBuilder *json, const Chart *chart, SimTime last)
 {
-    static const struct { const char *begin; int from, to; } lists[] = {
-        { "bars: [", CHART_WAITS, CHART_WORKS }, { "outages: [", CHART_OUTAGE, CHART_OUTAGE },
-        { "lines: [", CHART_LINE, CHART_LINE },
-    };
-    for (size_t k = 0; k < G_N_ELEMENTS(lists); k++) {
-        json_add(json, lists[k].begin);
-        for (guint i = 0; i < chart->marks->len; i++) {
-            const ChartMark *mark = chart_mark(chart, i);
-            if (mark->begin > last || (int)mark->kind < lists[k].from || (int)mark->kind > lists[k].to) continue;
-            if (mark->kind == CHART_LINE) json_add(json, "[%t, %s]", mark->begin, mark->text);
-            else if (mark->kind == CHART_OUTAGE)
-                json_add(json, "[%d, %t, %t, %s]", mark->column, mark->begin, mark->end, mark->text);
-            else json_add(json, "[%d, %t, %t, %d]", mark->column, mark->begin, mark->end, mark->kind == CHART_WORKS);
-        }
-        json_add(json, "]");
+    json_add(json, "marks: [");
+    for (guint i = 0; i < chart->marks->len; i++) {
+        const ChartMark *mark = chart_mark(chart, i);
+        const char *label = mark->kind >= CHART_OUTAGE ? mark->text : "";
+        if (mark->begin <= last)
+            json_add(json, "[%d, %d, %t, %t, %s]", mark->kind, mark->column, mark->begin, mark->end, label);
     }
+    json_add(json, "]");
 }
 
 /* Adds the time range and the nodes that the figure of `banyan plot` shows.  At first, the page shows only this part of

@@ -2,7 +2,9 @@
 /* Chooses the metrics of a report: the first for the chart of the replay, the others for the appendix. */
 #include "figure/plot_parts.h"
 #include "report/answer/answer.h"
+#include "report/stored/account.h"
 #include "report/stored/headline.h"
+#include "report/summary/messaging.h"
 #include "web/page/page_private.h"
 
 enum { LEADING_METRICS = 3 }; /* delivery ratio, latency and cost */
@@ -61,6 +63,15 @@ static void use_stand_ins(Samples *samples, GArray *chosen)
     }
 }
 
+/* The chart of the replay has the numbers with which the answer begins, and not a mean of unlike senders. */
+static void lead_with_answer(const Samples *samples, GArray *chosen)
+{
+    g_autoptr(GArray) asked = choice_answer(samples);
+    g_autoptr(GPtrArray) senders = messaging_compared_senders(samples);
+    const char *first = samples_metric(samples, g_array_index(asked->len ? asked : chosen, guint, 0));
+    put_first(samples, chosen, asked->len ? first : account_metric(first, senders->pdata[0]));
+}
+
 const SummaryColumn *page_find_column(const Summary *summary, const char *metric)
 {
     for (guint t = 0; t < summary->tables->len; t++) {
@@ -83,5 +94,6 @@ GArray *page_choose_metrics(Samples *samples)
     put_first(samples, chosen, "delivery_ratio");
     use_stand_ins(samples, chosen);
     show_busiest_sender(samples, chosen);
+    lead_with_answer(samples, chosen);
     return g_steal_pointer(&chosen);
 }

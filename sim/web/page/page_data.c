@@ -115,13 +115,10 @@ static void add_settings(JsonBuilder *json, Samples *samples, const PlotAsk *lea
         for (guint i = first; i < end; i++) json_add(json, "%s", plot_value_name(axis, &axis->values[i]));
         json_add(json, "], values: [");
         for (guint i = first; i < end; i++) json_add(json, "%f", axis->numeric ? axis->values[i].at : i);
-        json_add(json, "], log:");
-        json_builder_add_boolean_value(json, asked >= 0 && lead->x_axis.scale ?
-                                       lead->x_axis.scale == AXIS_LOG && axis->values[first].at > 0 :
-                                       axis->logarithmic);
-        json_add(json, "hidden: %d, names:", axis->count - (end - first));
-        json_builder_add_boolean_value(json, plot_key_is_names(axis));
-        json_add(json, "}");
+        bool has_scale = asked >= 0 && lead->x_axis.scale;
+        bool is_log = has_scale ? lead->x_axis.scale == AXIS_LOG && axis->values[first].at > 0 : axis->logarithmic;
+        json_add(json, "], log: %d, hidden: %d, names: %d }", is_log, axis->count - (end - first),
+                 plot_key_is_names(axis));
     } else json_builder_add_null_value(json);
     json_add(json, "references: [");
     for (guint v = 0; axis && v < samples->variants->len; v++)

@@ -5,13 +5,11 @@
 #include "report/paint.h"
 #include "web/page/page_private.h"
 
-/* Returns the data of a figure in Base64, for save.js.  Free it. */
-static char *data_of(const char *file, const char *name)
+/* Returns the data of a figure in Base64, for save.js; of a drawing, only its first block.  Free it. */
+static char *data_of(const PlotSheet *sheet)
 {
-    g_autofree char *directory = g_path_get_dirname(file), *table = NULL;
-    g_autofree char *path = g_strdup_printf("%s/data/%s.tsv", directory, name);
-    gsize length = 0;
-    return g_file_get_contents(path, &table, &length, NULL) ? g_base64_encode((guchar *)table, length) : g_strdup("");
+    const char *table = sheet->data->str, *shapes = sheet->svg ? strstr(table, "\n\n") : NULL;
+    return g_base64_encode((const guchar *)table, shapes ? (gsize)(shapes + 1 - table) : sheet->data->len);
 }
 
 /* Appends an image of gnuplot in an element of this class, and returns its width.  Leaves out its titles, which a
@@ -39,15 +37,15 @@ static double append_image(GString *out, const char *file, const char *class, gu
     return width;
 }
 
-char *page_image(const PlotEntry *figure, const PlotEntry *narrow, guint number)
+char *page_image(const ReportFigure *figure, const ReportFigure *narrow, guint number)
 {
     const double pixels_per_unit = 1.4;
     g_autoptr(GString) images = g_string_new("");
-    double width = append_image(images, figure->path, narrow ? "wide" : "only", number);
+    double width = append_image(images, figure->entry->path, narrow ? "wide" : "only", number);
     if (narrow)
-        append_image(images, narrow->path, "narrow", number);
+        append_image(images, narrow->entry->path, "narrow", number);
 
-    g_autofree char *data = data_of(figure->path, figure->name);
+    g_autofree char *data = data_of(figure->sheet);
     return g_strdup_printf("<div class=\"image\" style=\"width:%.0fpx\" data-table=\"%s\">%s</div>\n",
                            pixels_per_unit * width, data, images->str);
 }

@@ -93,7 +93,7 @@ void page_add_figures(const Page *page, FigureSubject subject, Passage *introduc
 /* ---- only in HTML; free the texts ---- */
 
 /* Returns the image of the figure with this number, and its data.  `narrow` is its copy for phones, or NULL. */
-char *page_image(const PlotEntry *figure, const PlotEntry *narrow, guint number);
+char *page_image(const ReportFigure *figure, const ReportFigure *narrow, guint number);
 
 /* Returns the style rules for the colours of the variants. */
 char *page_colours(const Samples *samples);

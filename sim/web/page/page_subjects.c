@@ -120,7 +120,7 @@ static void add_figure(const Page *page, const ReportFigure *figure)
     guint number = document_count(page->document, FLOAT_FIGURE) + 1;
 
     bool is_embedded = page_figures_are_embedded(page->figures);
-    g_autofree char *html = is_embedded ? page_image(entry, narrow ? narrow->entry : NULL, number) : NULL;
+    g_autofree char *html = is_embedded ? page_image(figure, narrow, number) : NULL;
     bool is_wide = entry->rank == PLOT_MAIN || entry->width > widest_in_column;
     document_figure(page->document, (DocumentFigure){ entry->name, figure->caption, html, is_wide });
 

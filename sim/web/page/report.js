@@ -176,20 +176,18 @@ function moment(time, over) {
 }
 /* Shows details about a node: its path in every overlay, and a tooltip. */
 function ask(node, from) {
-    for (const { overlay } of panels) if (overlay && overlay.hover !== overlay.same(node, from)) {
-        overlay.hover = overlay.same(node, from);
-        overlay.draw();
-    }
+    for (const { overlay } of panels) overlay?.highlight(overlay.same(node, from));
     if (node < 0) return tip.hide();
     const { at, by, down, source } = from;
     const path = from.path(node);
     const words = [];
-    const when = (o) => o.at[o.hover] < 0 ? "not reached" : `after ${duration(o.at[o.hover])}`;
+    const when = (o) => o.late.includes(o.hover) ? "too late" : o.at[o.hover] < 0 ? "not reached" : `after ${duration(o.at[o.hover])}`;
+    const reasons = from.why ? from.story(node) : ["banyan why tells the reason"];
     if (node === source) words.push("publishes");
     else if (down.has(node)) words.push("down");
     else if (from.aside.has(node)) words.push(from.asideWords, ...at[node] < 0 ? [] : [`gets a copy ${when(from)}`]);
-    else if (from.late.includes(node)) words.push("reached after the deadline");
-    else if (at[node] < 0) words.push("up, but not reached", ...from.why ? from.story(node) : ["banyan why tells the reason"]);
+    else if (from.late.includes(node)) words.push("too late", ...reasons);
+    else if (at[node] < 0) words.push("up, but not reached", ...reasons);
     else {
         words.push(`reached after ${duration(at[node])}${by[node] >= 0 ? ` by ${from.name(by[node])}` : ""}`);
         const way = path.map((n) => from.name(n)).join(" → ");
@@ -245,8 +243,7 @@ function choose(place, change = {}, focus = false) {
     hero?.choose(marked);
     showOverlays(), showTalk();
     if (focus) hero.focus();
-    const address = kind === "rows" ? lines[state.picked].name : axis ? axis.texts[place] : "";
-    if (state.touched) history.replaceState(null, "", `#${encodeURIComponent(address)}`);
+    if (state.touched) history.replaceState(null, "", `#${address()}`);
 }
 /* The indices of the variants that users can choose.  If there are overlays, the first variant is not among them,
  * because it is always shown. */
@@ -258,13 +255,20 @@ function firstPick(place) {
     return timeline ? Math.min(1, lines.length - 1) : lost.indexOf(Math.max(...lost));
 }
 
-/* Returns the setting or variant that the URL names after "#", as in report.html#tree. */
+/* The URL names the setting, the variant and the values of the other swept keys, as in report.html#20%20%25&tree.
+ * Each is optional. */
+function address() {
+    const setting = kind === "sweep" ? [axis.texts[state.place]] : [];
+    const variant = kind === "rows" || state.picked !== firstPick(state.place) ? [lines[state.picked].name] : [];
+    const combo = combos.length > 1 && !byCombo ? [combos[state.combo].name] : [];
+    return [...setting, ...variant, ...combo].map(encodeURIComponent).join("&");
+}
 function addressed() {
-    try { return decodeURIComponent(location.hash.slice(1)); } catch { return ""; }
+    try { return location.hash.slice(1).split("&").map(decodeURIComponent); } catch { return []; }
 }
 function start() {
-    const asked = addressed();
-    state.combo = byCombo || !axis ? 0 : Math.max(0, combos.findIndex((c) => c.points.includes(data.start)));
+    const asked = addressed(), combo = combos.findIndex((c) => asked.includes(c.name));
+    state.combo = byCombo ? 0 : Math.max(0, combo >= 0 ? combo : combos.findIndex((c) => c.points.includes(data.start)));
     $("#stage").hidden = false;
     lines = linesOf(state.combo);
     makeHero();
@@ -272,10 +276,10 @@ function start() {
     if (timeline) for (let i = 0; i < Math.min(2, lines.length); i++) makePanel(i);
     else if (data.charts.some(Boolean)) makeTalk();
     $("#stage").classList.add(kind === "single" ? "alone" : timeline ? (lines.length > 1 ? "two" : "one") : sequence ? "talk" : "alone");
-    const best = lines.findIndex((line) => line.name === asked), named = axis ? axis.texts.indexOf(asked) : -1;
+    const best = lines.findIndex((line) => asked.includes(line.name)), named = axis ? axis.texts.indexOf(asked[0]) : -1;
     const place = kind !== "sweep" ? 0 : named >= 0 ? named : Math.max(0, ...lines.map((line) => line.points.indexOf(data.start)));
     state.starting = named < 0;
-    choose(place, { picked: best > 0 ? best : firstPick(place) });
+    choose(place, { picked: pickable().includes(best) ? best : firstPick(place) });
     state.starting = false;
 }
 if ($("#stage")) start();
@@ -291,7 +295,7 @@ function isReplayInView() {
 
 document.addEventListener("keydown", (event) => {
     if (event.key === "Escape") ask(-1);
-    if (event.ctrlKey || event.metaKey || event.altKey || event.target.closest("#time, select, pre")) return;
+    if (event.ctrlKey || event.metaKey || event.altKey || event.target.closest("#time, select, pre, .scroll")) return;
     if (event.key === " " && timeline && isReplayInView() && !event.target.closest("button, summary, a, input[type=checkbox]")) {
         event.preventDefault();
         timeline.toggle();

@@ -1,4 +1,4 @@
-/* Buttons that save a chart, or a figure of `banyan plot` and its data, from a page. */
+/* Buttons that save a chart, a table, or a figure of `banyan plot` and its data, from a page. */
 "use strict";
 
 function download(name, blob) {
@@ -39,31 +39,37 @@ function savePng(name, svg, text) {
     image.src = `data:image/svg+xml,${encodeURIComponent(text)}`;
 }
 
-/* Adds a control below a figure, which unfolds the buttons.  picture() returns its SVG element, and `more` has further buttons. */
-function addSaving(figure, name, picture, more = {}) {
+/* Adds a control below a figure or table, which unfolds a button for each of the `ways`. */
+function addSaving(figure, name, ways, heading = "Save") {
     const box = el(figure, "details", { class: "save" });
-    el(box, "summary", {}, "Save");
-
-    const text = (svg) => new XMLSerializer().serializeToString(svg);
-    const ways = {
-        SVG: () => download(`${name}.svg`, new Blob([text(picture())], { type: "image/svg+xml" })),
-        PNG: () => { const svg = picture(); savePng(`${name}.png`, svg, text(svg)); },
-        ...more,
-    };
+    el(box, "summary", {}, heading);
     for (const [word, save] of Object.entries(ways))
         el(box, "button", { type: "button", "aria-label": `save ${name}: ${word}` }, word).addEventListener("click", save);
 }
 
-/* Gives `copy` the look of `original` as attributes, because a file has no style sheet. */
+/* The ways to save the SVG element that picture() returns. */
+function imageWays(name, picture) {
+    const text = (svg) => new XMLSerializer().serializeToString(svg);
+    return {
+        SVG: () => download(`${name}.svg`, new Blob([text(picture())], { type: "image/svg+xml" })),
+        PNG: () => { const svg = picture(); savePng(`${name}.png`, svg, text(svg)); },
+    };
+}
+
+const saveData = (name, table) => download(`${name}.tsv`, new Blob([table], { type: "text/tab-separated-values" }));
+
+/* Gives `copy` the look of `original` as attributes, because a file has no style sheet.  Removes the marks of the
+ * viewer's choice. */
 function copyLook(original, copy) {
     const style = getComputedStyle(original), ofText = ["font-family", "font-size", "font-weight", "paint-order"];
     copy.removeAttribute("style"), copy.removeAttribute("class");
     for (const key of ["fill", "stroke", "stroke-width", "stroke-linejoin", ...copy.matches("text") ? ofText : []])
         copy.setAttribute(key, style.getPropertyValue(key).replace("rgba(0, 0, 0, 0)", "none"));
-    [...original.children].forEach((child, i) => copyLook(child, copy.children[i]));
+    const copies = [...copy.children];
+    [...original.children].forEach((child, i) => child.matches(".choice") ? copies[i].remove() : copyLook(child, copies[i]));
 }
 
-/* Returns the chart of a figure as it is now, with a title and the texts of its slider, as an SVG of its own. */
+/* Returns the chart of a figure as it is now, with a title and the texts of its axis, as an SVG of its own. */
 function chartPicture(figure, title) {
     const EDGE = 12, HEAD = 36, charts = [...figure.querySelectorAll(".chart > svg")], frame = charts[0].getBoundingClientRect();
     const below = [...figure.querySelectorAll(".axis span, .what")].filter((e) => e.textContent && e.style.visibility !== "hidden");
@@ -79,21 +85,43 @@ function chartPicture(figure, title) {
         for (const [key, value] of Object.entries({ x: EDGE, y, overflow: "visible" })) copy.setAttribute(key, value);
     }
     for (const text of below) {
-        const box = text.getBoundingClientRect(), { color, fontSize } = getComputedStyle(text);
+        const box = text.getBoundingClientRect(), { fontSize } = getComputedStyle(text);
         el(svg, "text", { x: box.left + box.width / 2 - frame.left + EDGE, y: box.bottom - 6 - frame.top + HEAD,
-            "text-anchor": "middle", "font-size": fontSize, fill: color }, text.textContent);
+            "text-anchor": "middle", "font-size": fontSize, fill: page.getPropertyValue("--soft") }, text.textContent);
     }
     return svg;
 }
 
+/* A file is white, also if the page is dark. */
+function onPaper(draw) {
+    document.documentElement.classList.add("paper");
+    const picture = draw();
+    document.documentElement.classList.remove("paper");
+    return picture;
+}
+
 function addChartSaving(figure, title) {
     const name = title.toLowerCase().match(/[\p{L}\p{N}]+/gu)?.join("-") ?? "chart";
-    addSaving(figure, name, () => chartPicture(figure, title));
+    addSaving(figure, name, imageWays(name, () => onPaper(() => chartPicture(figure, title))));
+}
+
+/* Returns the cells of a table with tabs between them.  Each column of a wide cell repeats its text.  A text that a
+ * spreadsheet would calculate gets an apostrophe. */
+function tableText(table) {
+    const textOf = (cell) => cell.textContent.replace(/\s+/g, " ").trim().replace(/^(?=[=@"]|[+-](?![\d.,]*( |$)))/, "'");
+    const lineOf = (row) => [...row.cells].flatMap((cell) => Array(cell.colSpan).fill(textOf(cell))).join("\t");
+    return [...table.rows].map((row) => `${lineOf(row)}\n`).join("");
 }
 
 for (const figure of document.querySelectorAll("figure[data-name]")) {
-    const { name } = figure.dataset, { table } = $("[data-table]", figure).dataset;
-    const bytes = () => Uint8Array.from(atob(table), (c) => c.charCodeAt(0));
-    addSaving(figure, name, () => $("svg", figure),
-        { data: () => download(`${name}.tsv`, new Blob([bytes()], { type: "text/tab-separated-values" })) });
+    const { name } = figure.dataset, table = atob($("[data-table]", figure).dataset.table);
+    const hasRows = table.trim().includes("\n");            /* a drawing can have only a header */
+    const data = () => saveData(name, Uint8Array.from(table, (c) => c.charCodeAt(0)));
+    addSaving(figure, name, { ...imageWays(name, () => $("svg", figure)), ...hasRows && { data } });
+}
+
+for (const figure of document.querySelectorAll("figure.table")) {
+    const name = figure.id || "table", text = () => tableText($("table", figure));
+    const copy = { Copy: ({ target }) => navigator.clipboard.writeText(text()).then(() => { target.textContent = "Copied"; }) };
+    addSaving(figure, name, { ...navigator.clipboard && copy, data: () => saveData(name, text()) }, "Copy or save");
 }

@@ -2,6 +2,7 @@
  * failures as bands.  It shows packets without data only on request. */
 "use strict";
 const LEAST_COLUMN = 104;       /* px; minimum distance between lifelines */
+const MOST_ROWS = 150;          /* that are drawn at once; the time to place their texts grows with the square */
 
 class Sequence {
     constructor(box) {
@@ -18,9 +19,12 @@ class Sequence {
                 this.zoom = Math.max(.6, Math.min(4, this.zoom * by)), this.draw();
             });
         this.whole = el(box, "div", { class: "whole screen", title: "drag over a part to look closer" });
+        this.part = el(box, "p", { class: "small soft part" });
         const scroll = el(box, "div", { class: "scroll" });
         this.heads = el(scroll, "div", { class: "heads" }), this.body = el(scroll, "div", { class: "sequence" });
         this.key = el(box, "p", { class: "small soft" });
+        this.next = el(box, "button", { type: "button", class: "next" }, "Show the next part");
+        this.next.addEventListener("click", () => { this.skipped += MOST_ROWS, this.draw(), box.scrollIntoView(); });
         fitted(scroll, () => this.draw());
         this.scroll = scroll;
     }
@@ -29,7 +33,7 @@ class Sequence {
         const input = el(label, "input", { type: "checkbox" });
         const words = el(label, "span", {}, text);
         input.checked = on;
-        input.addEventListener("change", () => { change(input.checked), this.draw(); });
+        input.addEventListener("change", () => { change(input.checked), this.skipped = 0, this.draw(); });
         return { input, words };
     }
     show(chart) {
@@ -43,21 +47,36 @@ class Sequence {
         this.transport = this.label.input.checked = this.chart.rows.every((r) => r.transport || !r.arrow);
         this.look([this.chart.from, this.chart.until], !!this.chart.figure);
     }
-    look([from, until], still = false) { this.from = from, this.until = until, this.still = still, this.draw(); }
+    look([from, until], still = false) {
+        Object.assign(this, { from, until, still, skipped: 0 });
+        this.draw();
+    }
+    /* Shows what happens shortly before and after a time, unless the important part has it. */
+    lookAt(time) {
+        const BEFORE = 6, AFTER = 60, { rows, from, until } = this.chart;
+        if (time >= from && time <= until) return this.begin();
+
+        const shown = rows.filter((r) => this.transport || !r.transport), next = shown.filter((r) => r.t0 < time).length;
+        const first = shown[Math.max(0, next - BEFORE)], last = shown[Math.min(shown.length - 1, next + AFTER)];
+        this.look([Math.min(time, first.t0), Math.max(time, last.t1)]);
+    }
     isWhole() { return this.from <= 0 && this.until === Infinity; }
 
     /* The visible part of the chart: its rows, and the columns that they use. */
     view() {
-        const { chart, from, until } = this, inside = (r) => r.t1 >= from && r.t0 <= until;
+        const { chart, skipped } = this;
         const focus = chart.columns.map((_, i) => i).filter((i) => this.isWhole() || !chart.focus.length
             || chart.focus.includes(chart.columns[i].node));
-        const seen = chart.rows.filter((r) => inside(r) && focus.includes(r.from) && focus.includes(r.to)
+        const seen = chart.rows.filter((r) => r.t1 >= this.from && r.t0 <= this.until && focus.includes(r.from) && focus.includes(r.to)
             && (this.transport || !r.transport));
         const breaks = [...chart.outages.flatMap((o) => [o.t0, o.t1]), ...chart.lines.map((l) => l.t)];
-        const rows = this.folds ? foldRows(seen, breaks, this.open) : seen;
+        const all = this.folds ? foldRows(seen, breaks, this.open) : seen, rows = all.slice(skipped, skipped + MOST_ROWS);
+        const hasMore = all.length > skipped + MOST_ROWS;
+        const from = skipped ? rows[0].t0 : this.from, until = hasMore ? Math.max(...rows.map((r) => r.t1)) : this.until;
+        const inside = (r) => r.t1 >= from && r.t0 <= until;
         const used = new Set(seen.flatMap((r) => [r.from, r.to]));
         const columns = chart.columns.map((_, i) => i).filter((i) => used.has(i));
-        return { rows, columns, hidden: chart.rows.filter((r) => inside(r) && r.transport).reduce((sum, r) => sum + r.packets, 0),
+        return { rows, columns, from, until, hasMore, hidden: chart.rows.filter((r) => inside(r) && r.transport).reduce((sum, r) => sum + r.packets, 0),
             bars: chart.bars.filter((b) => used.has(b.column) && inside(b)),
                 outages: chart.outages.filter((o) => used.has(o.column) && inside(o)),
             lines: chart.lines.filter((l) => l.t >= from && l.t <= until) };
@@ -70,8 +89,17 @@ class Sequence {
         if (this.still) this.drawFigure(room); else this.drawRows(view, room);
         this.label.words.textContent = this.transport ? "Transport packets" : `Transport packets (${view.hidden} hidden)`;
         this.label.input.disabled = !this.transport && !view.hidden;
-        this.range.textContent = this.isWhole() ? "Show the important part" : "Show the whole run";
-        this.drawWhole();
+        this.range.textContent = this.isWhole() ? "Show the important part" : "Show all packets";
+        this.next.hidden = this.still || !view.hasMore;
+        this.part.textContent = this.describePart(view);
+        this.drawWhole(view);
+    }
+    /* Long runs are recorded only around their first failure. */
+    describePart({ from, until, hasMore }) {
+        const { first, last } = this.chart, span = (a, b) => `from ${duration(a)} to ${duration(b)}`;
+        const isPart = !this.still && (hasMore || this.skipped > 0);
+        return `This page has the packets ${span(first, last)} of the run.`
+            + (isPart ? ` Below are those ${span(Math.max(from, first), Math.min(until, last))}.` : "");
     }
     drawFigure(room) {
         const svg = new DOMParser().parseFromString(this.chart.figure, "image/svg+xml").documentElement;
@@ -158,12 +186,12 @@ class Sequence {
         return x;
     }
     /* Sets the y positions of all times.  Short times between two events are to scale, long idle times are cut out. */
-    placeTimes({ rows, outages, lines }) {
+    placeTimes({ rows, outages, lines, from, until }) {
         const stops = new Set([...rows.flatMap((r) => r.flat ? [r.t0] : [r.t0, r.t1]), ...outages.flatMap((o) => [o.t0, o.t1]),
             ...lines.map((l) => l.t)]);
         const boxes = rows.filter((r) => r.box);
-        const last = Math.min(this.until, Math.max(...rows.map((r) => r.t1), ...outages.map((o) => o.t0)));
-        const times = [...stops].filter((t) => t >= this.from && t <= last
+        const last = Math.min(until, Math.max(...rows.map((r) => r.t1), ...outages.map((o) => o.t0), ...lines.map((l) => l.t)));
+        const times = [...stops].filter((t) => t >= from && t <= last
             && !boxes.some((b) => t > b.t0 && t < b.t1)).sort((a, b) => a - b);
         const transit = rows.filter((r) => r.arrow && r.t1 > r.t0).map((r) => r.t1 - r.t0).sort((a, b) => a - b);
         const unit = transit[transit.length >> 1] || 1;
@@ -302,9 +330,9 @@ class Sequence {
             el(head, "b", {}, this.nameOf(c)), el(head, "span", {}, `node ${this.chart.columns[c].number}`);
         }
     }
-    /* Draws the whole run to scale: a short line for each packet, a band for each failure.  Users can drag to select a
+    /* Draws all packets to scale: a short line for each packet, a band for each failure.  Users can drag to select a
      * time span. */
-    drawWhole() {
+    drawWhole(view) {
         const box = this.whole;
         const { rows, outages } = this.chart;
         const w = box.clientWidth;
@@ -313,7 +341,7 @@ class Sequence {
         if (!w) return;
         box.replaceChildren();
         const svg = el(box, "svg", { width: w, height: 62, "aria-hidden": "true" }), [size, unit] = unitOf(end);
-        el(svg, "rect", { width: w, height: 40, fill: "var(--panel)", rx: 6 });
+        el(svg, "rect", { x: x(this.chart.first), width: w - x(this.chart.first), height: 40, fill: "var(--panel)", rx: 6 });
         for (const o of outages) el(svg, "rect", { x: x(o.t0), width: Math.max(3, x(Math.min(end, o.t1)) - x(o.t0)), height: 40,
             fill: "var(--down)", "fill-opacity": .18 });
         for (const lost of [false, true]) {
@@ -325,8 +353,8 @@ class Sequence {
             const at = x(t * size), anchor = !t ? "start" : at > w - 30 ? "end" : "middle";
             el(svg, "text", { x: at, y: 56, "text-anchor": anchor, style: "font-size:12px" }, `${group(t)}\u00a0${unit}`);
         }
-        if (!this.isWhole()) {
-            const from = x(Math.max(0, this.from)), until = x(Math.min(end, this.until));
+        if (view.from > 0 || view.until < Infinity) {
+            const from = x(Math.max(this.chart.first, view.from)), until = x(Math.min(end, view.until));
             el(svg, "rect", { x: from, width: Math.max(2, until - from), y: 1, height: 38, rx: 4, fill: "none", stroke: "var(--ink)",
                 "stroke-width": 2 });
         }

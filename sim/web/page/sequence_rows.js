@@ -1,21 +1,24 @@
 /* The rows of a message-sequence chart: packets as arrows, and boxes that replace repeated packets.
  *
- * chart: { packets, from, until, columns: [{ node, number, names }], rows, bars, outages, lines }; page_chart.c describes
+ * chart: { packets, from, until, columns: [{ node, number, names }], rows, marks }; page_chart.c describes
  * the lists. */
 "use strict";
 const ROW_BAD = 1, ROW_SETUP = 2, ROW_TRANSPORT = 4, LOST = 1;
+const MARK_WORKS = 1, MARK_OUTAGE = 2, MARK_LINE = 3;
 
 /* Converts the arrays in the JSON data to objects, and the times to ms. */
 function readChart(chart) {
     const ms = (ns) => ns < 0 ? Infinity : ns / 1e6;
+    const marks = chart.marks.map(([kind, column, t0, t1, what]) => ({ kind, column, t0: ms(t0), t1: ms(t1), what, works: kind === MARK_WORKS }));
     return {
         ...chart, from: chart.from / 1e6, until: chart.until / 1e6,
+        first: ms(chart.rows[0][0]), last: ms(Math.max(...chart.rows.map((row) => row[1]))),
         rows: chart.rows.map(([t0, t1, from, to, fate, text, plain, packets, flags, ...notes], id) => ({
             id, t0: ms(t0), t1: ms(t1), from, to, lost: fate === LOST, text, plain, packets, notes, arrow: from !== to,
             bad: !!(flags & ROW_BAD), setup: (flags & (ROW_SETUP | ROW_TRANSPORT)) === ROW_SETUP, transport: !!(flags & ROW_TRANSPORT) })),
-        bars: chart.bars.map(([column, t0, t1, works]) => ({ column, t0: ms(t0), t1: ms(t1), works })),
-        outages: chart.outages.map(([column, t0, t1, what]) => ({ column, t0: ms(t0), t1: ms(t1), what })),
-        lines: chart.lines.map(([t, text]) => ({ t: ms(t), text })),
+        bars: marks.filter(({ kind }) => kind < MARK_OUTAGE),
+        outages: marks.filter(({ kind }) => kind === MARK_OUTAGE),
+        lines: marks.filter(({ kind }) => kind === MARK_LINE).map(({ t0, what }) => ({ t: t0, text: what })),
     };
 }
 

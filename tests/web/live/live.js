@@ -26,6 +26,7 @@ const slide = (share) => browser.run(`const i = document.querySelector("#axis in
 /* Clicks the node in the first overlay, as a person would. */
 async function strike(node) {
     await browser.run(`const o = live.panels[0].overlay, box = o.canvas.getBoundingClientRect();
+        o.canvas.dispatchEvent(new PointerEvent("pointerdown", { pointerType: "mouse", bubbles: true }));
         o.canvas.dispatchEvent(new MouseEvent("click", { clientX: box.left + o.px[arguments[0]], clientY: box.top + o.py[arguments[0]], bubbles: true }))`, node);
 }
 
@@ -36,7 +37,7 @@ async function fits(name) {
     await browser.settle();
     const size = await browser.run("return [document.scrollingElement.scrollWidth, document.scrollingElement.scrollHeight]");
     result(size[0] <= 1280 && size[1] <= 720, name, size);
-    if (process.env.KEEP) fs.writeFileSync(path.join(process.env.KEEP, `${name}.png`), await browser.ask("GET", "/screenshot"), "base64");
+    await browser.keep(name);
 }
 
 async function settings() {
@@ -60,13 +61,25 @@ async function settings() {
     await until((now) => now.panels[0].dots === 51, "an earlier setting continues its curve");
 }
 
-async function crashDuringPause() {
+/* Publishes, and pauses the replay at a time. */
+async function publishAt(time) {
     await click("#publish");
-    await expect("live.published", "a publication is replayed");
-    await browser.run("timeline.seek(30)");
+    await browser.comes("timeline.playing");
+    await browser.run(`timeline.seek(${time})`);
+}
+
+/* Waits until the server has answered all messages so far. */
+async function answered() {
+    await browser.run(`complain(""), send({ do: "nothing" })`);
+    await browser.comes(`$("#problem").textContent`);
+    await browser.run(`complain("")`);
+}
+
+async function crashDuringPause() {
+    await publishAt(30);
     await strike(2);
     await expect("live.failures.some((f) => f[0] === 2 && f[2] === 30)", "a click during a pause crashes the node at the time shown");
-    await expect("live.published && timeline.time === 30 && !timeline.playing && !live.panels[0].dots.length", "the replay waits, without a dot");
+    await expect("live.published && timeline.time === 30 && !timeline.playing && live.panels[0].dots.length === 1", "the replay waits, without a dot");
     const downAt = (time) => browser.run(`timeline.seek(arguments[0]);
         return live.panels[0].counts.textContent.match(/(\\d+) down/)[1]`, time);
     const counts = [await downAt(29), await downAt(30)];
@@ -74,6 +87,7 @@ async function crashDuringPause() {
     await pick("#speed", "4");
     await expect("timeline.after(0, 1) === timeline.end / 2", "at four times the speed, a second shows half of it");
     await click("#play");
+    await browser.comes("timeline.time === timeline.end"), await answered();
 }
 
 /* All that two viewers must agree on. */
@@ -165,9 +179,73 @@ async function scrubBack() {
     await browser.comes("!live.failures.length");
 }
 
+/* Node 1 is a child of the source, and its subtree has 40 nodes. */
+async function changesOnTheWay() {
+    const treeDots = async () => { await answered(); return browser.run("return live.panels[0].dots.join(' ')"); };
+    await click("#buttons .reset"), await answered();
+    await strike(1), await publishAt(5), await strike(1), await answered();
+    await browser.run("timeline.seek(Infinity)");
+    result(await treeDots() === "", "a restore on the way adds no dot", await treeDots());
+    result(/^1 node was down, and 1 node was restored on the way/.test(await text("#answer")), "and the headline names it", await text("#answer"));
+
+    await publishAt(300), await slide(.5), await browser.comes("live.failures.length > 50");
+    await browser.run("timeline.seek(Infinity)");
+    result(await treeDots() === "", "neither does the slider in mid-replay", await treeDots());
+    await click("#revive"), await answered();
+
+    await publishAt("Infinity");
+    result(await treeDots() === "0,1", "without a crash, the dot is at 100 %", await treeDots());
+    await browser.run("timeline.seek(0)"), await strike(1), await answered();
+    result(await treeDots() === `${1 / 121},${80 / 119}`, "a crash at time 0 of that replay moves the dot", await treeDots());
+    await browser.ask("POST", "/refresh", {}), await browser.comes("live.drives");
+    result(await treeDots() === `${1 / 121},${80 / 119}`, "also for a new window", await treeDots());
+    await browser.run("timeline.seek(3)"), await strike(2), await answered();
+    result(await treeDots() === "", "and a later crash takes it away", await treeDots());
+
+    const reasons = await browser.run("return [4, 7].map((n) => live.panels[0].overlay.story(n)[0])");
+    result(/node 2 was down \(since 3\sms\)/.test(reasons[1]), "a cause has the time of the replay", reasons);
+    await browser.run("timeline.seek(Infinity)"), await click("#revive"), await answered();
+}
+
+async function clickLinks() {
+    const middleOf = (a, b) => `((one, other) => [(one[0] + other[0]) / 2, (one[1] + other[1]) / 2])(${[a, b].map((n) => placeOf("live.panels[0].overlay", n))})`;
+    const [links, nodes] = await browser.run(`const [tree, mesh] = live.panels.map((p) => p.overlay);
+        const pickAt = (o, x, y) => o.pick({ clientX: o.canvas.getBoundingClientRect().left + x, clientY: o.canvas.getBoundingClientRect().top + y });
+        const canBeHit = (n, parent) => Array.from({ length: 40 }, (_, i) => i / 40).some((part) => String(pickAt(tree,
+            ...[tree.px, tree.py].map((p) => Math.round(p[n] + part * (p[parent] - p[n])))).link) === String([parent, n]));
+        return [tree.px.filter((_, n) => n && canBeHit(n, Math.floor((n - 1) / 3))).length,
+            mesh.px.filter((x, n) => pickAt(mesh, x + 1, mesh.py[n]).node === n).length]`);
+    result(links === 120 && nodes === 121, "the mouse can hit each link of the tree, and each node of the mesh", [links, nodes]);
+
+    await browser.point(middleOf(1, 4));
+    await expect(`/n1–n4.*click to cut/.test($("#tip")?.textContent)`, "the tooltip names the link under the mouse");
+    await browser.point(middleOf(1, 4), true);
+    await expect(`String(live.failures) === "1,4,0,-1"`, "a click on its middle cuts it");
+    await browser.point("[5, 5]"), await click("#revive"), await answered();
+}
+
+async function phone() {
+    const top = () => browser.run(`return live.panels[0].overlay.canvas.getBoundingClientRect().top + scrollY`);
+    await browser.size(400, 800);
+    await strike(1), await answered();
+    const tops = [await top()];
+    await publishAt(50), tops.push(await top());
+    await browser.run("timeline.seek(Infinity)"), tops.push(await top());
+    result(new Set(tops).size === 1, "on a phone, the maps stay in place during a replay", tops);
+
+    await browser.tap(placeOf("live.panels[0].overlay", 4)), await answered();
+    const words = await text("#tip");
+    result(/node 1 was down \(since before the publication\)/.test(words) && await browser.run(`return live.failures.length === 1 && ${TIP_IS_SHOWN}`),
+        "a tap on a missed node shows its cause", words);
+    await browser.keep("phone");
+    await browser.tap(placeOf("live.panels[0].overlay", 4));
+    await expect("live.failures.length === 2", "and a second tap crashes it");
+    await click("#revive"), await answered(), await browser.size(1280, 720);
+}
+
 async function tooltip() {
     await browser.point(placeOf("live.panels[0].overlay", 5), true);
-    await expect(`/down: click to repair/.test($("#tip")?.textContent)`, "the tooltip follows the state of its node");
+    await expect(`/down.*click to repair/.test($("#tip")?.textContent)`, "the tooltip follows the state of its node");
     await browser.point("[5, 5]");
     await expect(`!(${TIP_IS_SHOWN})`, "it goes when the mouse leaves");
     await browser.keys("ArrowDown");
@@ -196,7 +274,7 @@ async function sixVariants() {
         .filter((e) => e.getBoundingClientRect().bottom > (e.closest("#pair")?.getBoundingClientRect().bottom ?? innerHeight) + 1)
         .map((e) => e.outerHTML.slice(0, 60))`);
     result(!outside.length, "their controls and overlays fit into 1300 x 950", outside.join("\n"));
-    if (process.env.KEEP) fs.writeFileSync(path.join(process.env.KEEP, "six.png"), await browser.ask("GET", "/screenshot"), "base64");
+    await browser.keep("six");
 }
 
 async function main() {
@@ -210,10 +288,12 @@ async function main() {
     await until((now) => now.panels[0].down === 0, "another click repairs it");
     await slide(.25);
     await until((now) => now.panels[0].down === 30, "the slider crashes a share of the nodes");
-    await crashDuringPause();
-    const { panels: [tree, mesh] } = await until((now) => !now.playing && now.panels[0].dots === 1, "the replay ends, and leaves a dot for each variant");
+    await publishAt("Infinity");
+    const { panels } = await until((now) => now.panels[0].dots === 1, "a publication leaves a dot for each variant");
     const dots = await browser.run("return live.panels.map((p) => p.dots[0])");
-    result([tree, mesh].every((p, i) => String(dots[i]) === String([31 / 121, p.reached / 89])), "the dots are those of the legends", dots);
+    result(panels.every((p, i) => String(dots[i]) === String([30 / 121, p.reached / 90])), "the dots are those of the legends", dots);
+    await crashDuringPause();
+    const { panels: [tree, mesh] } = await until((now) => !now.playing && now.panels[0].dots === 1, "a crash on the way adds no dot");
     result(tree.reached < mesh.reached && mesh.reached >= mesh.others - 1, "the mesh reaches more nodes than the tree", JSON.stringify([tree, mesh]));
     const said = await text("#answer"), legends = await text("#pair");
     result(said.startsWith("30 nodes were down, and 1 node crashed on the way") && mesh.others === 89
@@ -232,7 +312,7 @@ async function main() {
     await click("#save");
     await browser.comes(`$("#ini").textContent`);
     fs.writeFileSync(path.join(directory, "class.ini"), await text("#ini"));
-    fs.writeFileSync(path.join(directory, "counts"), [tree, mesh].map((p) => `${p.name},${p.ever / (p.others + p.late)},${p.messages}\n`).join(""));
+    fs.writeFileSync(path.join(directory, "counts"), [tree, mesh].map((p) => `${p.name},${p.ever / (p.others + 1)},${p.messages}\n`).join(""));
     await click("#dialog .main");
     await click("#many");
     await until((now) => now.panels.every((p) => p.dots === 51), "50 publications add 50 dots");
@@ -243,6 +323,9 @@ async function main() {
     await cutLink();
     await scrubBack();
     await tooltip();
+    await changesOnTheWay();
+    await clickLinks();
+    await phone();
     await strike(7);
     await until((now) => now.panels[0].down === 1, "a node is down");
     const address = await browser.run("return location.href");

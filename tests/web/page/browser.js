@@ -68,6 +68,16 @@ class Browser {
         for (const type of clicks ? ["mouseMoved", "mousePressed", "mouseReleased"] : ["mouseMoved"])
             await this.command("Input.dispatchMouseEvent", { type, x, y, ...type !== "mouseMoved" && { button: "left", clickCount: 1 } });
     }
+    async tap(expression) {
+        const [x, y] = await this.run(`return ${expression}`);
+        await this.command("Input.dispatchTouchEvent", { type: "touchStart", touchPoints: [{ x, y }] });
+        await this.command("Input.dispatchTouchEvent", { type: "touchEnd", touchPoints: [] });
+        await this.settle();
+    }
+    /* Saves a screenshot in the directory $KEEP, if that is set. */
+    async keep(name) {
+        if (process.env.KEEP) fs.writeFileSync(`${process.env.KEEP}/${name}.png`, await this.ask("GET", "/screenshot"), "base64");
+    }
     keys(...names) {
         const actions = names.flatMap((name) => [{ type: "keyDown", value: KEYS[name] || name }, { type: "keyUp", value: KEYS[name] || name }]);
         return this.ask("POST", "/actions", { actions: [{ type: "key", id: "keys", actions }] });

@@ -333,7 +333,7 @@ async function savesResolution() {
 /* A saved chart needs no style sheet, and has the texts that the page shows in it and around it. */
 async function savesCharts() {
     const [svg, png, shown, colour] = await browser.ask("POST", "/execute/async", { args: [], script: `const done = arguments[0], blobs = [];
-        const shown = [...document.querySelectorAll("#hero-title, #hero text, #what, #axis .on")].map((e) => e.textContent);
+        const shown = [...document.querySelectorAll("#hero-title, #hero text:not(.choice *), #what, #axis .on")].map((e) => e.textContent);
         URL.createObjectURL = (blob) => { blobs.push(blob); return "blob:none"; };
         HTMLAnchorElement.prototype.click = async () => {
             if (blobs.length === 2) done([...await Promise.all(blobs.map((b) => b.text())), shown,

@@ -1,0 +1,150 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Uses reports as a reader would; usage: node reading.js DIRECTORY BANYAN SCENARIOS
+"use strict";
+const fs = require("fs"), path = require("path"), { spawnSync } = require("child_process");
+const { Browser, result, done } = require("./browser.js");
+const [directory, banyan, scenarios] = process.argv.slice(2), browser = new Browser(path.join(directory, "driver.log"));
+
+/* The chain 0, 1, 2, 3, 4, whose hops take 100 ms. */
+const CHAIN = `[network]
+latency = 100 ms
+[overlay]
+kind = kary-tree
+arity = 1
+nodes = 5
+[protocol]
+kind = tree
+[workload news]
+kind = publish
+`;
+const DEADLINE = `[scenario]
+deadline = 250 ms
+answer = latency_mean_ms
+${CHAIN}publications = 1
+[variant plain]
+[variant other]
+[variant third]
+[sweep]
+network.latency = 100 ms, 110 ms
+workload.news.size = 1 kB, 2 kB
+`;
+
+/* Runs a scenario, and opens its report. */
+async function open(scenario, ...options) {
+    const results = path.join(directory, path.basename(scenario, ".ini"));
+    for (const words of [["run", scenario, "-o", results, "-j", "1", "--replications", "1", ...options], ["report", results, "-o", `${results}.html`]]) {
+        const { status, stderr } = spawnSync(banyan, words, { encoding: "utf8" });
+        if (status !== 0 && status !== 3) throw new Error(stderr);          /* 3: a goal is missed */
+    }
+    await browser.size(1280, 720);
+    await browser.open(`${results}.html`);
+}
+
+/* Clicks a button, and returns the text of the file that it saves. */
+const saved = (selector) => browser.ask("POST", "/execute/async", { args: [selector], script: `const [selector, done] = arguments;
+    HTMLAnchorElement.prototype.click = () => {};
+    URL.createObjectURL = (blob) => { blob.text().then(done); return "blob:none"; };
+    $(selector) ? $(selector).click() : done("");` });
+
+const tooltipOf = (node) => browser.run(`ask(arguments[0], panels[0].overlay); return $("#tip").innerText.replace(/\\s+/g, " ")`, node);
+
+/* A higher value has a higher label, and none is further from its mark than the other labels require. */
+async function labelsOnPhone(name) {
+    await browser.size(400, 800);
+    const faults = [];
+    for (const place of [0, 1, 2]) {
+        const labels = await browser.run(`choose(arguments[0]), $(".hero").scrollIntoView();
+            const y = placeOn(metric.scale, $("#hero").clientHeight - 14, 40);
+            return [...document.querySelectorAll("#hero .value")].map((e) => ({ mark: y(parseFloat(e.textContent)), y: e.getAttribute("y") - 6 }))`, place);
+        labels.sort((a, b) => a.mark - b.mark);
+        if (labels.some(({ mark, y }, i) => (i && y < labels[i - 1].y) || Math.abs(y - mark) > 19 * labels.length)) faults.push(labels);
+        await browser.keep(`${name}-phone-${place}`);
+    }
+    result(!faults.length, `${name}: on a phone, the values stand in their order and near their marks`, JSON.stringify(faults));
+}
+
+/* After its timeout, a node of the repaired tree sends no more copies across the partition. */
+async function partition() {
+    await open(path.join(scenarios, "crash-partition-loss.ini"));
+    const reasons = await browser.run(`choose(axis.texts.indexOf("partition")); return panels[0].overlay.why.reasons`);
+    result(reasons.length && reasons.every((reason) => /^a partition cut link \d+–\d+/.test(reason)), "each node behind a partition names a link", reasons);
+    await labelsOnPhone("cases");
+}
+
+/* Nodes 3 and 4 get the publication after 300 and 400 ms. */
+async function deadline() {
+    fs.writeFileSync(path.join(directory, "deadline.ini"), DEADLINE);
+    await open(path.join(directory, "deadline.ini"));
+    await browser.run(`choose(axis.texts.findIndex((text) => text.startsWith("100")))`);
+    const words = await tooltipOf(3);
+    result(/too late because it took 300 ms, and the deadline is 250 ms/.test(words), "a late node has its cause", words);
+    result(/other: too late/.test(words), "and is late in the other overlay too", words);
+
+    const cell = await browser.run("return [metric.label, metric.cells[0][0]]");
+    result(/latency/.test(cell[0]) && Math.abs(cell[1] - 150) < 1, "the chart has the metric that the scenario asks for", cell);
+
+    const view = `JSON.stringify([state.place, state.combo, state.picked, [...document.querySelectorAll("#stage select")].map((menu) => menu.value)])`;
+    const before = await browser.run(`for (const menu of document.querySelectorAll("#stage select")) {
+        menu.selectedIndex = 1 - menu.selectedIndex, menu.dispatchEvent(new Event("change"));
+    } return ${view}`);
+    await browser.ask("POST", "/refresh", {});
+    const after = await browser.run(`return ${view}`);
+    result(before === after && JSON.parse(after)[3].length === 2, "a reload keeps the second swept key and the variant", `${before}\n${after}`);
+}
+
+/* The uplinks are too slow for the flood, so some copies are still queued when their sender crashes. */
+async function overload() {
+    await open(path.join(scenarios, "tree-or-mesh.ini"), "--set", "overlay.nodes=40");
+    const [late, counts] = await browser.run(`choose(0, { picked: 1 });
+        const { overlay } = panels[1], isLate = (n) => !overlay.down.has(n) && /deadline/.test(overlay.story(n)[0] ?? "");
+        return [overlay.at.filter((_, n) => isLate(n)).length, overlay.counts()]`);
+    result(late > 0 && counts.late === late, "no late node counts as cut off", JSON.stringify([late, counts]));
+    await labelsOnPhone("sweep");
+}
+
+async function senders() {
+    await open(path.join(scenarios, "ipc", "rpc-against-queues.ini"));
+    const [label, values, answer] = await browser.run(`return [metric.label, metric.cells.map((cell) => cell[3]), $("#section-answer dl").textContent]`);
+    result(/caller/.test(label) && values.every((value) => answer.includes(value)), "the chart has the numbers of one sender", [label, values, answer]);
+}
+
+/* The cut between two sites costs the tree the 32 nodes of one site, of 95 receivers. */
+async function racks() {
+    await open(path.join(scenarios, "racks.ini"));
+    const share = await browser.run("return metric.cells[2][0]");
+    result(Math.abs(share - 100 * 63 / 95) < .01, "the chart covers the publications after the failure", share);
+
+    const causes = await saved(`figure[data-name=why] [aria-label$=data]`), rows = causes.trim().split("\n").map((line) => line.split("\t"));
+    const missed = rows.filter(([variant]) => variant === "tree").reduce((sum, row) => sum + Number(row[2]), 0);
+    result(rows.every((row) => row.length === 3) && Math.abs(missed - 100 * 32 / 95) < .01, "the data of the causes are variant, cause and share", causes);
+
+    const table = await saved("#section-results .table [aria-label$=data]"), lines = table.trimEnd().split("\n").map((line) => line.split("\t"));
+    result(lines.some((cells) => cells.includes("tree") && cells.includes("66.3")) && new Set(lines.slice(0, -1).map((cells) => cells.length)).size === 1,
+        "a table can be saved", table);
+    const copied = await browser.run(`let text; navigator.clipboard.writeText = async (own) => { text = own; };
+        $("#section-results .table [aria-label$=Copy]").click(); return text`);
+    result(copied === table, "and copied", copied);
+
+    await browser.media("", "dark"), await browser.run("choose(0)");
+    const dark = await saved(".hero [aria-label$=SVG]");
+    await browser.media("", "light");
+    result(/<rect[^>]* fill="#ffffff"/.test(dark) && !/<line[^>]* y2="34"/.test(dark), "a saved chart is white in dark mode, and has no slider", dark);
+    if (process.env.KEEP) fs.writeFileSync(path.join(process.env.KEEP, "dark.svg"), dark);
+
+    await browser.size(400, 800);
+    await browser.run(`window.wide = [...document.querySelectorAll(".table .scroll")].find((e) => e.scrollWidth > e.clientWidth); wide.focus()`);
+    await browser.keys("ArrowRight");
+    result(await browser.run("return state.place === 0") && await browser.comes("wide.scrollLeft > 0"), "an arrow key scrolls a wide table", "");
+}
+
+(async () => {
+    await browser.start(path.join(directory, "profile"));
+    try {
+        for (const check of [partition, deadline, overload, senders, racks]) await check();
+        const said = await browser.ask("POST", "/se/log", { type: "browser" });
+        result(!said.length, "the console is empty", JSON.stringify(said));
+    } finally {
+        await browser.stop();
+    }
+    done();
+})().catch((error) => { console.log(`Bail out! ${error.stack}`); process.exit(1); });
