@@ -172,6 +172,12 @@ char *live_answer_spread(const LiveWorld *world, const Plan *plan, guint variant
     json_add(json, "{ say: %s, variant: %d, messages: %f, copies: %f", "spread", variant,
              result_metric(result, "messages"), result_metric(result, "payload_messages"));
     add_arrivals(json, world, result);
+    json_add(json, "late: [");
+    for (guint i = 0; i < result->arrivals->len; i++) {
+        const ArrivalRow *row = &g_array_index(result->arrivals, ArrivalRow, i);
+        if (g_str_equal(row->reason, ARRIVAL_LATE)) json_add(json, "%d", row->node);
+    }
+    json_add(json, "]");
     add_non_members(json, world, result, plan->variants[variant]);
     double median = result_metric(result, "latency_p50_ms");
     if (!isnan(median))

@@ -30,7 +30,7 @@ bool live_groups_adopt(LiveWorld *world, const Plan *original)
         if (!group)
             continue;
 
-        live_text_set(world, original->variants[v], LIVE_GROUP_KEY "=%s", group->name);
+        live_text_add(world->text, "variant", original->variants[v], LIVE_GROUP_KEY, group->name);
         any = true;
     }
     return any;

@@ -91,7 +91,8 @@ void live_text_set(LiveWorld *world, const char *variant, const char *format, ..
 /* Removes the sections and keys that the live page does not use, such as [sweep], or that it sets itself.  Returns
  * sentences on what the page ignores, or "".  Free it. */
 char *live_text_reduce(Ini *text, bool has_models);
-void live_text_add(Ini *text, GArray *entries, const char *key, const char *value);    /* adds a key to a section */
+/* Adds a key to [kind name], and that section if it is missing. */
+void live_text_add(Ini *text, const char *kind, const char *name, const char *key, const char *value);
 /* Writes a section of the scenario, including the additional lines in `more`. */
 void live_text_write(GString *out, const Section *section, const char *more);
 

@@ -31,15 +31,13 @@ bool live_talk_fail(Ini *text, const char *kind, const char *target, double at, 
 
     for (guint number = 1; number <= MOST_FAILURES; number++) {
         g_autofree char *name = g_strdup_printf("live-%u", number);
-        const Section described = ini_describe(text, "failure", name, 0);
-        if (ini_section(text, described.type, name))
+        if (ini_section(text, section_kind("failure"), name))
             continue;
 
         g_autofree char *time = digits_format("%.10g ms", at);
-        GArray *entries = ini_add(text, &described)->entries;
-        live_text_add(text, entries, "kind", kind);
-        live_text_add(text, entries, "target", target);
-        live_text_add(text, entries, "at", time);
+        live_text_add(text, "failure", name, "kind", kind);
+        live_text_add(text, "failure", name, "target", target);
+        live_text_add(text, "failure", name, "at", time);
         return true;
     }
     return error_set(error, SIM_ERROR_RANGE, "the page adds at most %d failures; remove one", MOST_FAILURES);
@@ -64,7 +62,7 @@ void live_talk_restore(Ini *text, const char *name, double after)
         remove_keys(section, until);
         remove_keys(section, length);
         if (section_entry(section, kind))
-            live_text_add(text, section->entries, length, time);
+            live_text_add(text, section->kind, section->name, length, time);
     }
 }
 

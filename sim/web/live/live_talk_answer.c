@@ -12,15 +12,14 @@
 static void add_rows(JsonBuilder *json, Samples *samples, gint64 run, const char *member, const char *sql)
 {
     g_autoptr(sqlite3_stmt) row = query_new(samples, sql, "i", run);
-    json_builder_set_member_name(json, member);
-    json_add(json, "[");
+    json_add(json, "%k [", member);
     while (query_next(samples, row)) {
         json_add(json, "[");
         for (int c = 0; c < sqlite3_column_count(row); c++) {
             if (sqlite3_column_type(row, c) == SQLITE_TEXT)
                 json_add(json, "%s", query_text(row, c));
             else
-                json_add_number(json, query_number(row, c));
+                json_add(json, "%f", query_number(row, c));
         }
         json_add(json, "]");
     }

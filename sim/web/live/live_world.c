@@ -517,10 +517,7 @@ static bool uses_sockets(const Plan *plan)
 /* A variant's own seed still wins. */
 static void fix_seed(Ini *text, const char *kind)
 {
-    const Section described = ini_describe(text, kind, NULL, 0);
-    Section *shared = ini_section(text, described.type, NULL);
-    if (!shared) shared = ini_add(text, &described);
-    if (!section_entry(shared, "seed")) live_text_add(text, shared->entries, "seed", "1");
+    if (!ini_entry(text, kind, NULL, "seed")) live_text_add(text, kind, NULL, "seed", "1");
 }
 
 /* Gives every publication the same overlay and latencies, and the overlay the rate of the user's stream.  All variants

@@ -41,7 +41,7 @@ const said = {
         panel.messages = message.messages, panel.copies = message.copies;
         panel.latency = message.latency;
         panel.spread = { at: live.published ? message.at : none, by: live.published ? message.by : none.map(() => -1),
-            why: message.why, aside: message.aside, outages: live.failures.map(outageOf),
+            why: message.why, aside: message.aside, late: message.late, outages: live.failures.map(outageOf),
             down: openFailures().filter((f) => f[1] < 0).map((f) => f[0]), cuts: openFailures().filter((f) => f[1] >= 0).flatMap((f) => [f[0], f[1]]) };
         panel.overlay.show(panel.spread);
         if (!live.published) panel.overlay.over = Infinity;

@@ -5,7 +5,9 @@
  *        processes: [[name, node, time, event], …], links: [[node, node], …] }.  Times are in ms. */
 "use strict";
 const QUEUE_SERIES = ["queue_queued", "mq_queued", "amqp_queued", "zmq_queued", "rpc_line_mean"];
-const ENDING_EVENTS = ["up", "restart", "join", "mend", "heal", "normal", "process-restart", "broker-start", "qmgr-start", "channel-start"];
+/* The events after which a failure does not last: its end, or the command of an operator. */
+const ENDING_EVENTS = ["up", "restart", "join", "mend", "heal", "normal", "process-restart", "broker-start", "qmgr-start", "channel-start",
+    "channel-resolve", "channel-reset"];
 const FEWEST_ITEMS = 5;         /* the calls or messages of a sender that are worth a curve */
 
 const endOfRun = (run) => Math.max(0, ...run.series.map(([, time]) => time));
@@ -22,8 +24,9 @@ function periodOf(run, name) {
     const events = run.events.filter(([failure]) => failure === name);
     if (!events.length) return null;
 
-    const [, from, , node, other] = events[0], [, last, kind] = events.at(-1);
-    return { from, until: ENDING_EVENTS.includes(kind) ? last : kind === "process-crash" ? timeOfRestart(run, from) : Infinity, node, other };
+    const [, from, first, node, other] = events[0], [, last, kind] = events.at(-1);
+    const until = ENDING_EVENTS.includes(kind) ? last : kind === "process-crash" ? timeOfRestart(run, from) : Infinity;
+    return { from, until, node, other, isCommand: ENDING_EVENTS.includes(first) };
 }
 
 const pointsOf = (run, name) => run.series.filter(([own]) => own === name).map(([, time, value]) => [time, value]);

@@ -85,12 +85,12 @@ function listFailure(name) {
     const runs = talk.runs.filter(({ failures }) => failures.some((failure) => failure.name === name));
     const run = runs.find((own) => periodOf(own, name)) ?? runs[0], failure = run.failures.find((own) => own.name === name);
     const period = periodOf(run, name), item = el($("#failures"), "li"), text = el(item, "p", {}, failure.words);
-    if (period) text.append(` at ${duration(period.from)}${period.until < Infinity ? `, restored at ${duration(period.until)}` : ""}`);
+    if (period) text.append(` at ${duration(period.from)}${period.until < Infinity && !period.isCommand ? `, restored at ${duration(period.until)}` : ""}`);
     if (runs.length < talk.runs.length) text.append(` (only in ${runs.map((own) => own.name).join(", ")})`);
     text.append(". ");
     el(text, "b", {}, remarkOn(failure, run, period));
 
-    if (period) addRestoring(item, name, period);
+    if (period && !period.isCommand) addRestoring(item, name, period);
     if (period && talk.sequences.some(Boolean)) el(item, "button", { type: "button", class: "show" }, "Show").addEventListener("click", () => showFailure(name));
     el(item, "button", { type: "button", class: "drive remove" }, "Remove").addEventListener("click", () => send({ do: "repair", name }));
 }

@@ -142,7 +142,7 @@ class Overlay {
         const named = this.names && this.nodes <= FEW;
         const margin = named ? Math.min(w * .3, Math.max(...this.names.map((name) => this.pen.measureText(name).width)) + 8) : 0;
         const radius = Math.min(w, h) / 2 - 3;
-        const share = this.offersLinks ? .25 : .31;             /* larger nodes would cover the short links */
+        const share = this.offersLinks ? .23 : .31;             /* larger nodes would cover the short links */
         this.dot = Math.min(named ? 8 : 11, Math.max(1, radius * Math.sqrt(Math.PI / this.nodes) * share));
         this.px = Array.from(this.x, (v) => w / 2 + v * (radius - this.dot - margin));
         this.py = Array.from(this.y, (v) => h / 2 + v * (radius - this.dot - (named ? 20 : 0)));
