@@ -183,8 +183,7 @@ static bool is_node_table(NodeTable *table, NodeEvidence evidence)
     if (evidence == NODES_BESIDE_PAIRS)
         return is_titled;
 
-    /* Without titles for their ends, only two or three columns are read as links. */
-    bool may_be_links = sheet->width == 2 || sheet->width == 3;
+    bool may_be_links = sheet->width > 1 && pair_ends_leave_only_values(sheet, (const guint[]){ 0, 1 });
     if (evidence == NODES_IF_GROUPED)
         return has_groups || (is_titled && (!may_be_links || (table->origin.paths && !table->origin.is_labelled)));
     return is_titled && (has_groups || has_rates);

@@ -18,14 +18,22 @@ static bool means_time(const char *title)
            !g_regex_match_simple("\\|(id|no|nr|number|seq|index|size)\\|$", words, G_REGEX_RAW, 0);
 }
 
-static int rank_time(const char *title)
+/* The "min" of rtt_min is no unit, so this is no whole title. */
+static int rank_latency(const char *title)
 {
     int named = title_match(title, TIME_TITLES "|time|ms"), latency = title_rank_latency(title);
-    if (title_match(title, TIME_TITLES) > TITLE_PART)
+    if (title_match(title, "value|" LATENCY_TITLES) > TITLE_PART && !title_says(title, "min"))
         return named;
     if (latency >= TITLE_LATENCY)
         return means_time(title) ? TITLE_PART + 500 + latency : latency;
     return named > TITLE_PART ? named - 500 : named;
+}
+
+/* For other times than latencies, a title such as `duration` is better than one such as rtt_avg. */
+static int rank_time(const char *title)
+{
+    int named = title_match(title, TIME_TITLES);
+    return named > TITLE_PART && !title_says(title, LATENCY_TITLES) ? named : rank_latency(title);
 }
 
 static int rank_size(const char *title)
@@ -53,21 +61,6 @@ static int rank_number(const char *title)
 }
 
 #define IF_ALL_ARE_VALUES "if all are measurements, write one value per line"
-
-/* Returns the columns with their ranges, unless a title decides for `column`, which may be SHEET_NONE.  Free the text. */
-static char *undecided_columns(Sheet *table, const SheetColumn *wanted, guint column)
-{
-    if (!table->titles || column >= table->width)
-        return sheet_ranges(table, NULL);
-    if (table_source_value(&table->source, "value"))
-        return NULL;
-
-    int rank = wanted->rank(table->titles[column]);
-    for (guint c = 0; rank && c < table->width; c++)
-        if (c != column && wanted->rank(table->titles[c]) == rank && sheet_has_numbers(table, 0, c))
-            return sheet_ranges(table, NULL);
-    return NULL;
-}
 
 static bool refuse_untitled(Sheet *table, GError **error)
 {
@@ -155,53 +148,19 @@ static bool read_column(Sheet *table, guint column, Unit unit, GArray *values, G
     return settle_zeros(table, counts[PROBE_ZERO], values, error);
 }
 
-/* Ranks only the titles of a typical latency: the latency itself, its mean or its median. */
-static int rank_typical_latency(const char *title)
-{
-    bool is_typical =
-        title_says(title, "avg|mean|average|median|p50") || title_match(title, LATENCY_TITLES) > TITLE_PART;
-    return is_typical && title_says(title, LATENCY_TITLES) ? title_rank_latency(title) : 0;
-}
-
-/* rank_time() takes the "min" of rtt_min for a unit, and so for a whole title.  That rightly beats a column such as
- * `duration`, which in turn beats rtt_avg; so no single rank can put rtt_min below rtt_avg. */
-static bool is_minimum_beside_typical(const Sheet *table, guint column)
-{
-    if (!table->titles || column >= table->width)
-        return false;
-
-    const char *chosen = table->titles[column];
-    if (!title_says(chosen, "min") || title_unit(chosen, UNIT_TIME) || title_rank_latency(chosen) < TITLE_LATENCY)
-        return false;
-
-    for (guint c = 0; c < table->width; c++)
-        if (rank_typical_latency(table->titles[c]) > title_rank_latency(chosen) && sheet_has_numbers(table, 0, c))
-            return true;
-    return false;
-}
-
 static bool read_law(const char *path, Unit unit, bool has_probes, Distribution *out, GError **error)
 {
     static int (*const ranks[])(const char *title) = {
         [UNIT_TIME] = rank_time, [UNIT_SIZE] = rank_size,   [UNIT_BANDWIDTH] = rank_bandwidth,
         [UNIT_RATE] = rank_rate, [UNIT_SHARE] = rank_share, [UNIT_NONE] = rank_number,
     };
-    SheetColumn wanted = { "values", "value", false, ranks[unit] };
-    const Sheet unread = { .takes_unit = unit != UNIT_NONE && unit != UNIT_SHARE,
-                           .has_probes = has_probes,
-                           .ignored = "count|frequency|probability" };
-    g_auto(Sheet) table = unread;
+    const SheetColumn wanted = { "values", "value", false, has_probes ? rank_latency : ranks[unit] };
+    g_auto(Sheet) table = { .takes_unit = unit != UNIT_NONE && unit != UNIT_SHARE,
+                            .has_probes = has_probes,
+                            .ignored = "count|frequency|probability" };
     guint column;
     if (!sheet_open(&table, path, 1, error) || !find_column(&table, &wanted, &column, error))
         return false;
-
-    if (unit == UNIT_TIME && is_minimum_beside_typical(&table, column)) {
-        sheet_clear(&table);
-        table = unread;
-        wanted.rank = rank_typical_latency;
-        if (!sheet_open(&table, path, 1, error) || !find_column(&table, &wanted, &column, error))
-            return false;
-    }
 
     g_autoptr(GArray) values = g_array_new(FALSE, TRUE, sizeof(double));
     if (!read_column(&table, column, unit, values, error))
@@ -209,9 +168,6 @@ static bool read_law(const char *path, Unit unit, bool has_probes, Distribution 
     if (!values->len)
         return text_fault(table.text, SIM_ERROR_FILE, error, "no values found; write one value with its unit per line");
 
-    g_autofree char *ranges = has_probes ? undecided_columns(&table, &wanted, column) : NULL;
-    if (ranges)
-        sheet_note(&table, "%s; only column %u is used; " IF_ALL_ARE_VALUES, ranges, column + 1);
     if (unit == UNIT_TIME && table.titles && column < table.width && title_is_round_trip(table.titles[column]))
         sheet_note(&table,
                    "the round-trip times in '%s' are used as they are; for one-way latencies, halve them in the file",
@@ -251,12 +207,14 @@ bool latency_log_check(const char *source, GError **error)
 
 char *latency_log_candidates(const char *path)
 {
-    const SheetColumn wanted = { "values", "value", false, rank_time };
+    const SheetColumn wanted = { "values", "value", false, rank_latency };
     g_auto(Sheet) table = { 0 };
     guint column;
     if (!sheet_open(&table, path, 1, NULL))
         return NULL;
-    return undecided_columns(&table, &wanted, sheet_columns(&table, &wanted, 1, &column, NULL) ? column : SHEET_NONE);
+
+    bool is_decided = sheet_columns(&table, &wanted, 1, &column, NULL) && table.titles;
+    return is_decided ? NULL : sheet_ranges(&table, NULL);
 }
 
 bool latency_law_parse(const char *text, const char *directory, Distribution *out, GError **error)

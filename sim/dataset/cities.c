@@ -106,8 +106,10 @@ GArray *cities_load(const char *path, MissingCoordinates missing, GError **error
 {
     g_auto(Sheet) table = { 0 };
     guint at[COLUMNS];
-    if (!open_table(&table, path, at, error))
+    if (!open_table(&table, path, at, error)) {
+        sheet_blame_geojson(&table, error);
         return NULL;
+    }
 
     if (!table.rows) {
         text_fault(table.text, SIM_ERROR_SYNTAX, error,

@@ -70,14 +70,18 @@ static bool read_lines(const char *source, Text *text, const char **unit, GArray
 {
     static const SheetColumn wanted[] = {
         { "name", "name|node|id|label|host|peer|city", true, NULL },
-        { "x coordinate", "x|xcoord|posx|xpos|coordx", false, NULL },
-        { "y coordinate", "y|ycoord|posy|ypos|coordy", false, NULL },
+        { "x coordinate", "x|xcoord|posx|xpos|coordx|longitude|lon|lng", false, NULL },
+        { "y coordinate", "y|ycoord|posy|ypos|coordy|" LATITUDE_TITLES, false, NULL },
     };
     g_auto(Sheet) table = { .ignored = "z|height" };
     guint at[3];
     unify_separators(text);
     table_source_parse(&table.source, source);
-    if (!sheet_read(&table, text, 2, error) || !sheet_columns(&table, wanted, 3, at, error)) return false;
+    if (!sheet_read(&table, text, 2, error) || !sheet_columns(&table, wanted, 3, at, error)) {
+        sheet_blame_geojson(&table, error);
+        return false;
+    }
+
     for (guint c = 0; table.titles && c < table.width; c++)
         if ((c == at[1] || c == at[2]) && title_match(table.titles[c], LATITUDE_TITLES))
             return sheet_fault(&table, SHEET_NONE, SIM_ERROR_SYNTAX, error, "'%s' is in degrees, not in ms; use "

@@ -404,16 +404,7 @@ static void adopt_comment(Sheet *sheet)
 /* True for a first row such as ",0,1,2" or "1,2,3". */
 static bool has_numbers_as_titles(const Sheet *sheet)
 {
-    guint first = !*sheet_cell(sheet, 0, 0);
-    uint64_t start = 0;
-    uint64_t number;
-    if (sheet->width < 2 || !cell_whole(sheet_cell(sheet, 0, first), &start) || start > 1)
-        return false;
-
-    for (guint c = first; c < sheet->width; c++)
-        if (!cell_whole(sheet_cell(sheet, 0, c), &number) || number != start + c - first)
-            return false;
-    return true;
+    return sheet->width > 1 && sheet_counts_up(sheet, 0, !*sheet_cell(sheet, 0, 0));
 }
 
 static void number_columns(Sheet *sheet)

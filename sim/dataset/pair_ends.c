@@ -9,111 +9,111 @@ enum {
     UNAMBIGUOUS_PAIRS = 5,
 };
 
+typedef enum {
+    PAIR_PLAIN, /* also with another word, as in src_region and dst_region */
+    PAIR_WEAK,  /* can mean something else */
+    PAIR_AREAS, /* can be the locations of the ends */
+} PairKind;
+
 /* In order of preference; the first UNAMBIGUOUS_PAIRS have no other meaning.  The titles are as from title_key(). */
 static const struct {
     const char *from, *to;
-    bool weak;
+    PairKind kind;
 } titles[] = {
-    { "source", "target", false },
-    { "from", "to", false },
-    { "src", "dst", false },
-    { "source", "destination", false },
-    { "src", "dest", false },
-    { "node1", "node2", false },
-    { "node1id", "node2id", false },
-    { "a", "b", true },
-    { "u", "v", true },
-    { "i", "j", true },
-    { "origin", "destination", false },
-    { "fromnodeid", "tonodeid", false },
-    { "fromnode", "tonode", false },
-    { "sourceid", "targetid", false },
-    { "nodea", "nodeb", false },
-    { "source", "dest", false },
-    { "source", "dst", false },
-    { "src", "target", false },
-    { "src", "tgt", false },
-    { "node1pub", "node2pub", false },
-    { "sender", "receiver", false },
-    { "peer", "neighbor", false },
-    { "peer", "neighbour", false },
-    { "node", "neighbor", false },
-    { "node", "neighbour", false },
-    { "peer1", "peer2", false },
-    { "peera", "peerb", false },
-    { "city1", "city2", false },
-    { "citya", "cityb", false },
-    { "id1", "id2", false },
-    { "vertex1", "vertex2", false },
-    { "startid", "endid", false },
-    { "von", "nach", false },
-    { "quelle", "ziel", false },
-    { "origen", "destino", false },
-    { "source", "cible", false },
-    { "parent", "child", false },
-    { "start", "end", true },
-    { "x", "y", true },
-    { "head", "tail", true },
-    { "v1", "v2", true },
-    { "client", "server", true },
+    { "source", "target", PAIR_PLAIN },
+    { "from", "to", PAIR_PLAIN },
+    { "src", "dst", PAIR_PLAIN },
+    { "source", "destination", PAIR_PLAIN },
+    { "src", "dest", PAIR_PLAIN },
+    { "node1", "node2", PAIR_PLAIN },
+    { "node1id", "node2id", PAIR_PLAIN },
+    { "a", "b", PAIR_WEAK },
+    { "u", "v", PAIR_WEAK },
+    { "i", "j", PAIR_WEAK },
+    { "origin", "destination", PAIR_PLAIN },
+    { "fromnodeid", "tonodeid", PAIR_PLAIN },
+    { "fromnode", "tonode", PAIR_PLAIN },
+    { "sourceid", "targetid", PAIR_PLAIN },
+    { "nodea", "nodeb", PAIR_PLAIN },
+    { "source", "dest", PAIR_PLAIN },
+    { "source", "dst", PAIR_PLAIN },
+    { "src", "target", PAIR_PLAIN },
+    { "src", "tgt", PAIR_PLAIN },
+    { "node1pub", "node2pub", PAIR_PLAIN },
+    { "sender", "receiver", PAIR_PLAIN },
+    { "peer", "neighbor", PAIR_PLAIN },
+    { "peer", "neighbour", PAIR_PLAIN },
+    { "node", "neighbor", PAIR_PLAIN },
+    { "node", "neighbour", PAIR_PLAIN },
+    { "peer1", "peer2", PAIR_PLAIN },
+    { "peera", "peerb", PAIR_PLAIN },
+    { "city1", "city2", PAIR_PLAIN },
+    { "citya", "cityb", PAIR_PLAIN },
+    { "id1", "id2", PAIR_PLAIN },
+    { "vertex1", "vertex2", PAIR_PLAIN },
+    { "startid", "endid", PAIR_PLAIN },
+    { "von", "nach", PAIR_PLAIN },
+    { "quelle", "ziel", PAIR_PLAIN },
+    { "origen", "destino", PAIR_PLAIN },
+    { "source", "cible", PAIR_PLAIN },
+    { "parent", "child", PAIR_PLAIN },
+    { "start", "end", PAIR_WEAK },
+    { "x", "y", PAIR_WEAK },
+    { "head", "tail", PAIR_WEAK },
+    { "v1", "v2", PAIR_WEAK },
+    { "client", "server", PAIR_WEAK },
+    { "cty1", "cty2", PAIR_AREAS },
+    { "country1", "country2", PAIR_AREAS },
+    { "region1", "region2", PAIR_AREAS },
 };
 
-/* True if `key` is `word` with `rest` after or before it, such as "srcregion" for "src" and "region". */
-static bool is_compound(const char *key, const char *word, const char *rest, bool after)
+/* Returns the title that makes a pair with `key` by titles[i], such as "dstregion" for "srcregion"; or NULL.  Free it. */
+static char *partner_title(const char *key, size_t i)
 {
-    return strlen(key) == strlen(word) + strlen(rest) && g_str_has_prefix(key, after ? word : rest) &&
-           g_str_has_suffix(key, after ? rest : word);
+    const char *from = titles[i].from;
+    if (titles[i].kind != PAIR_PLAIN)
+        return g_str_equal(key, from) ? g_strdup(titles[i].to) : NULL;
+
+    bool begins = g_str_has_prefix(key, from);
+    if (!begins && !g_str_has_suffix(key, from))
+        return NULL;
+
+    /* Ports only describe a link between the devices in other columns. */
+    g_autofree char *rest = g_strndup(begins ? key + strlen(from) : key, strlen(key) - strlen(from));
+    if (strlen(rest) < 2 || title_match(rest, "port|interface|iface|intf|if"))
+        return NULL;
+    return begins ? g_strconcat(titles[i].to, rest, NULL) : g_strconcat(rest, titles[i].to, NULL);
 }
 
-/* Finds two titles such as src_region and dst_region; with `ports`, such as src_port and dst_port. */
-static bool find_compounds(const GPtrArray *keys, guint ends[2], bool ports)
+/* Finds titles such as src_region and dst_region, unless another pair could be meant.  Titles such as x and y count
+ * only if no other two columns stand before them. */
+static bool find_doubtful_pair(GPtrArray *keys, guint ends[2], bool weak)
 {
-    for (size_t i = 0; i < G_N_ELEMENTS(titles); i++)
-        for (ends[0] = 0; !titles[i].weak && ends[0] < keys->len; ends[0]++) {
-            const char *key = keys->pdata[ends[0]], *from = titles[i].from;
-            bool after = g_str_has_prefix(key, from);
-            if (!after && !g_str_has_suffix(key, from))
+    guint pairs = 0;
+    bool is_weak = false;
+    for (guint c = 0; c < keys->len; c++)
+        for (size_t i = 0; i < G_N_ELEMENTS(titles); i++) {
+            g_autofree char *partner = partner_title(keys->pdata[c], i);
+            guint other;
+            if (!partner || !g_ptr_array_find_with_equal_func(keys, partner, g_str_equal, &other) ||
+                (titles[i].kind != PAIR_PLAIN && MIN(c, other) > 1))
                 continue;
 
-            g_autofree char *rest = after ? g_strdup(key + strlen(from)) : g_strndup(key, strlen(key) - strlen(from));
-            if ((title_match(rest, "port|interface|iface|intf|if") > 0) != ports)
-                continue;
-
-            for (ends[1] = 0; strlen(rest) > 1 && ends[1] < keys->len; ends[1]++)
-                if (is_compound(keys->pdata[ends[1]], titles[i].to, rest, after))
-                    return true;
-        }
-    return false;
-}
-
-/* Finds two titles such as device_a and device_b, or router1 and router2. */
-static bool find_devices(GPtrArray *keys, guint ends[2])
-{
-    for (guint c = 0; c < keys->len; c++) {
-        g_autofree char *twin = g_strdup(keys->pdata[c]);
-        if (!g_str_has_suffix(twin, "a") && !g_str_has_suffix(twin, "1"))
-            continue;
-
-        g_autofree char *stem = g_strndup(twin, strlen(twin) - 1);
-        twin[strlen(stem)]++;
-        if (title_match(stem, "device|router|switch|server|" NAME_TITLES) &&
-            g_ptr_array_find_with_equal_func(keys, twin, g_str_equal, &ends[1])) {
+            pairs++;
+            is_weak = titles[i].kind == PAIR_WEAK;
             ends[0] = c;
-            return true;
+            ends[1] = other;
+            break;
         }
-    }
-    return false;
+    return pairs == 1 && (weak || !is_weak);
 }
 
-/* Ports are the ends of links only if no columns name their devices. */
-static bool find_longer_titles(GPtrArray *keys, guint ends[2])
+bool pair_ends_leave_only_values(const Sheet *table, const guint ends[2])
 {
-    if (find_compounds(keys, ends, false))
-        return true;
-    if (!find_compounds(keys, ends, true))
-        return false;
-
-    (void)find_devices(keys, ends);
+    for (guint c = sheet_is_index(table, 0) || !*table->titles[0]; c < table->width; c++)
+        if (c != ends[0] && c != ends[1] && !title_rank_latency(table->titles[c]) &&
+            !title_match(table->titles[c], "weight|cost|distance|length|loss|bandwidth|capacity"))
+            return false;
     return true;
 }
 
@@ -146,17 +146,6 @@ static bool is_first_link(const Sheet *table, const guint ends[2])
     return pair_ends_recur(table, 0, ends);
 }
 
-/* Finds two titles such as country1 and country2.  If other columns name the ends, these are only their locations. */
-static bool find_areas(GPtrArray *keys, guint ends[2])
-{
-    static const char *const areas[][2] = { { "cty1", "cty2" }, { "country1", "country2" }, { "region1", "region2" } };
-    for (size_t i = 0; i < G_N_ELEMENTS(areas); i++)
-        if (g_ptr_array_find_with_equal_func(keys, areas[i][0], g_str_equal, &ends[0]) &&
-            g_ptr_array_find_with_equal_func(keys, areas[i][1], g_str_equal, &ends[1]))
-            return true;
-    return false;
-}
-
 guint pair_ends_find(const Sheet *table, guint ends[2], bool weak)
 {
     for (guint row = 0; row < MIN(table->rows, HEADER_SEARCH_ROWS); row++) {
@@ -169,7 +158,7 @@ guint pair_ends_find(const Sheet *table, guint ends[2], bool weak)
 
         for (size_t i = 0; i < G_N_ELEMENTS(titles); i++) {
             /* "node1" and "parent" can also be the names of nodes, so they count only in the first row. */
-            bool sure = i < UNAMBIGUOUS_PAIRS, allowed = titles[i].weak ? weak && !row : sure || !row;
+            bool sure = i < UNAMBIGUOUS_PAIRS, allowed = titles[i].kind == PAIR_PLAIN && (sure || !row);
             if (allowed && (!numbers || (sure && !row)) &&
                 g_ptr_array_find_with_equal_func(keys, titles[i].from, g_str_equal, &ends[0]) &&
                 g_ptr_array_find_with_equal_func(keys, titles[i].to, g_str_equal, &ends[1]) &&
@@ -177,9 +166,7 @@ guint pair_ends_find(const Sheet *table, guint ends[2], bool weak)
                 return row;
         }
 
-        bool areas = weak || keys->len < 4; /* with fewer columns, there are no other ends */
-        if (!row && !numbers && (find_longer_titles(keys, ends) || (areas && find_areas(keys, ends))) &&
-            (weak || !is_first_link(table, ends)))
+        if (!row && !numbers && find_doubtful_pair(keys, ends, weak) && (weak || !is_first_link(table, ends)))
             return row;
     }
     return SHEET_NONE;

@@ -5,9 +5,12 @@
 #include "core/table/title_lines.h"
 
 /* Returns the row of the header that has such titles, and sets ends[0] and ends[1] to their columns.  Returns
- * SHEET_NONE if there is none.  With `weak`, also accepts titles that can mean something else, such as a and b or
- * start and end, but only in the first row. */
+ * SHEET_NONE if there is none, or if the titles leave a choice.  With `weak`, also accepts titles that
+ * can mean something else, such as a and b or start and end, but only in the first row. */
 guint pair_ends_find(const Sheet *table, guint ends[2], bool weak);
+
+/* True if the titles of all other columns are those of the values of links, so that none of them can be an end. */
+bool pair_ends_leave_only_values(const Sheet *table, const guint ends[2]);
 
 /* True if a later row has one of the two names in the row `first`, and does not repeat both as a header would. */
 bool pair_ends_recur(const Sheet *table, guint first, const guint ends[2]);

@@ -80,23 +80,17 @@ static bool is_event(const char *cell, bool *up)
     return *up || is_among(cell, downs);
 }
 
-/* Returns the column of the events in a table without a header, or SHEET_NONE. */
-static guint find_events(const Sheet *table)
+/* True if the first rows have only events in this column. */
+static bool has_events(const Sheet *table, guint column)
 {
-    for (guint column = COLUMNS; column-- > 0; ) {
-        guint row = 0, rows = MIN(table->rows, SAMPLE);
-        bool up;
-        while (row < rows && is_event(sheet_cell(table, row, column), &up) &&
-               (column == EVENT || !g_ascii_isdigit(*sheet_cell(table, row, column)))) row++;
-        /* In "0 add 1", the last column has nodes. */
-        bool nodes = column == EVENT && rows && g_ascii_isdigit(*sheet_cell(table, 0, EVENT)) &&
-                     is_event(sheet_cell(table, 0, NODE), &up) && !g_ascii_isdigit(*sheet_cell(table, 0, NODE));
-        if (rows && row == rows && !nodes) return column;
-    }
-    return SHEET_NONE;
+    bool up;
+    for (guint row = 0; row < MIN(table->rows, SAMPLE); row++)
+        if (!is_event(sheet_cell(table, row, column), &up))
+            return false;
+    return true;
 }
 
-/* Without a header, the columns of events are found by their content; so a comment must have all titles. */
+/* The titles decide between events and sessions, so a comment must have all of them. */
 static void adopt_comment(Sheet *table)
 {
     guint at[COLUMNS];
@@ -139,17 +133,8 @@ static const SheetColumn *session_columns(const Sheet *table)
 static bool has_only_session_times(const Sheet *table)
 {
     guint at[COLUMNS];
-    if (sheet_find_header(table, of_events, COLUMNS, at) != SHEET_NONE || !has_times_of(table, session_columns(table)))
-        return false;
-
-    /* Titles such as "start" can also stand above the times of events. */
-    bool up;
-    for (guint c = 0; table->width == COLUMNS && c < COLUMNS; c++) {
-        const char *cell = sheet_cell(table, table->rows - 1, c);
-        if (is_event(cell, &up) && !g_ascii_isdigit(*cell))
-            return false;
-    }
-    return !table_source_value(&table->source, "event");
+    return sheet_find_header(table, of_events, COLUMNS, at) == SHEET_NONE &&
+           has_times_of(table, session_columns(table)) && !table_source_value(&table->source, "event");
 }
 
 bool trace_list_is(const Text *text)
@@ -168,16 +153,15 @@ bool trace_list_is(const Text *text)
     if (sheet_find_header(&table, of_events, COLUMNS, at) != SHEET_NONE ||
         sheet_find_header(&table, of_sessions, COLUMNS, at) != SHEET_NONE || has_only_session_times(&table))
         return true;
-    guint events = find_events(&table);
-    const char *event = sheet_cell(&table, 0, events);
-    if (table.width != COLUMNS || events == SHEET_NONE || strcmp(event, "JOIN") == 0 || strcmp(event, "LEAVE") == 0)
+    const char *event = sheet_cell(&table, 0, EVENT);
+    if (table.width != COLUMNS || !has_events(&table, EVENT) || strcmp(event, "JOIN") == 0 || strcmp(event, "LEAVE") == 0)
         return false;
     return table.separator != ' ' || !g_ascii_isdigit(*event);
 }
 
 static bool read_node(List *list, guint row, bool up_first, uint32_t *node)
 {
-    const char *cell = sheet_cell(&list->table, row, list->at[NODE]);
+    const char *cell = list->at[NODE] == SHEET_NONE ? "0" : sheet_cell(&list->table, row, list->at[NODE]);
     g_autofree char *tidy = name_tidy(cell);
     if (!*cell)
         return sheet_fault(&list->table, row, SIM_ERROR_SYNTAX, list->draft->error,
@@ -281,7 +265,8 @@ static bool read_events(List *list)
                                sheet_count(table, row));
         if (!is_event(event, &up))
             return sheet_fault(table, row, SIM_ERROR_UNKNOWN, draft->error,
-                               "unknown event '%s'; use join and leave, or up and down", event);
+                               "unknown event '%s'; use join and leave, or up and down%s", event,
+                               table->titles ? "" : "; for another order than time, node, event, add a header");
         if (!time_column_read(&list->times, row, &time) || !read_node(list, row, !up, &node)) return false;
         note_code(draft, event);
         draft->trace->worded |= !g_ascii_isdigit(*event);
@@ -365,32 +350,25 @@ static RowStates states_in(Sheet *table, guint column, bool is_sure)
         codes += is_among(cell, state_codes);
     }
 
-    /* Beside the type "crash", other types are outages too; but beside the status "down", others can be anything. */
     bool has_types = title_match(table->titles[column], "type|kind") > TITLE_PART;
     bool is_coded = codes == table->rows && events[true] && !has_types;
     if (!events[false]) return ROWS_UP;
     if (is_sure || is_coded || states[true]) return events[true] ? ROWS_MIXED : ROWS_DOWN;
     if (!states[false]) return ROWS_UP;
-    if (has_types || events[false] == table->rows) return ROWS_DOWN;
-    if (events[false] + events[true] == table->rows) return ROWS_MIXED;
+
+    /* Beside words such as "leave", "crash" can also say how a session has ended. */
+    if (states[false] == table->rows) return ROWS_DOWN;
+    if (states[false] + events[true] == table->rows) return ROWS_MIXED;
 
     sheet_note(table, "the column '%s' is not used; if it has the state of each row, write only up and down in it",
                table->titles[column]);
     return ROWS_UP;
 }
 
-/* True if a column such as incident_id numbers the rows, or one such as outage_date dates them.  The choice `start`
- * declares uptimes, whatever their dates are called. */
-static bool lists_incidents(const List *list)
+/* The choice `start` declares uptimes, whatever their dates are called. */
+static bool has_outage_dates(const List *list)
 {
-    if (list->times.has_outage_dates && !table_source_value(&list->table.source, "start"))
-        return true;
-
-    const Sheet *table = &list->table;
-    for (guint c = 0; c < table->width; c++)
-        if (title_match(table->titles[c], "incidentid|incidentnumber|outageid|outagenumber") > TITLE_PART)
-            return true;
-    return false;
+    return list->times.has_outage_dates && !table_source_value(&list->table.source, "start");
 }
 
 static bool has_column_of_up_states(const Sheet *table)
@@ -420,30 +398,6 @@ static guint find_outage_column(const Sheet *table)
             return c;
     }
     return SHEET_NONE;
-}
-
-/* In a log of outages, `id` only numbers the rows if another column names the nodes. */
-static void pass_over_row_ids(List *list)
-{
-    Sheet *table = &list->table;
-    g_autoptr(GHashTable) ids = sheet_column_set(table, 0, list->at[NODE]);
-    if (table_source_value(&table->source, "node") || !title_match(table->titles[list->at[NODE]], "id") ||
-        g_hash_table_size(ids) < table->rows)
-        return;
-
-    int best = 0;
-    for (guint c = 0; c < table->width; c++) {
-        int rank = title_match(table->titles[c], "node|host|machine|device|server|resource|resourcename|service|"
-                                                 "servicename|component|componentname");
-        if (rank > best && !title_match(table->titles[c], "type|kind|class|group|count")) {
-            best = rank;
-            list->at[NODE] = c;
-        }
-    }
-
-    g_string_truncate(table->roles, 0);
-    for (guint i = 0; i < COLUMNS; i++)
-        sheet_role(table, of_sessions[i].what, list->at[i]);
 }
 
 /* True if table(…) declares the rows as uptimes. */
@@ -499,17 +453,15 @@ static RowStates find_states(List *list)
         return states;
     }
 
-    /* A list of uptimes can name the incident that ended each. */
     if (title_match(start, "up|uptime|online|boot"))
         return ROWS_UP;
-    if (lists_incidents(list))
+    if (has_outage_dates(list))
         return ROWS_DOWN;
 
     list->at[STATE] = find_outage_column(table);
     if (list->at[STATE] == SHEET_NONE)
         return are_resolved(list) ? ROWS_DOWN : shows_uptimes(list) ? ROWS_UP : ROWS_UNKNOWN;
 
-    pass_over_row_ids(list);
     sheet_role(table, "event", list->at[STATE]);
     return ROWS_DOWN;
 }
@@ -549,10 +501,6 @@ static void describe_states(const List *list, RowStates states)
     if (states == ROWS_UP && table_source_value(&list->table.source, "start"))
         draft->opposite = "for outages, write 'outage_start' in place of 'start' in table(FILE, …)";
     else if (states == ROWS_UP) draft->opposite = "for outages, write table(FILE, outage_start = COLUMN)";
-    else if (list->at[STATE] == SHEET_NONE && lists_incidents(list))
-        draft->opposite = title_says_outage(list)
-                              ? "for uptimes, name the columns start and end, and write table(FILE, event = none)"
-                              : "for uptimes, write table(FILE, start = COLUMN, event = none)";
     else if (list->at[STATE] == SHEET_NONE && table_source_value(&list->table.source, "outage_start"))
         draft->opposite = "for uptimes, write 'start' in place of 'outage_start'";
     else if (list->at[STATE] == SHEET_NONE)
@@ -728,62 +676,32 @@ static bool read_sessions(List *list)
     return true;
 }
 
-/* Without a header, the columns are found by their content. */
-static void order_columns(List *list)
-{
-    Sheet *table = &list->table;
-    guint events = find_events(table), *at = list->at;
-    if (events == SHEET_NONE) return;
-    at[EVENT] = events;
-    at[TIME] = events == 0;
-    at[NODE] = events == 2 ? 1 : 2;
-    const char *first = sheet_cell(table, 0, at[TIME]);
-    if (g_ascii_isalpha(*first) && !strchr(first, ':') && g_ascii_isdigit(*sheet_cell(table, 0, at[NODE]))) {
-        guint time = at[NODE];
-        at[NODE] = at[TIME];
-        at[TIME] = time;
-    }
-    g_string_truncate(table->roles, 0);
-    for (guint i = 0; i < COLUMNS; i++) sheet_role(table, of_events[i].what, at[i]);
-}
-
-/* True for a column of events with words such as join and leave, which cannot be the states of intervals. */
-static bool has_transitions(const Sheet *table, guint header, guint column)
-{
-    bool found[2] = { false, false };
-    for (guint row = header + 1; row < table->rows; row++) {
-        const char *cell = sheet_cell(table, row, column);
-        bool up;
-        if (!is_event(cell, &up)) return false;
-        found[up] |= !is_among(cell, up ? up_states : down_states) && !is_among(cell, state_codes);
-    }
-    return found[false] && found[true] && title_match(sheet_cell(table, header, column), "event|action");
-}
-
-/* A table that has the titles of both forms has sessions, unless it has transitions, or events with their own time. */
-static bool has_sessions(Sheet *table)
+/* Sets *sessions to whether the rows are intervals.  Fails if they have both a time and an interval of their own. */
+static bool find_form(const Sheet *table, bool *sessions, GError **error)
 {
     const TableSource *source = &table->source;
-    if (table_source_value(source, "start") || table_source_value(source, "end") ||
-        table_source_value(source, "duration") || table_source_value(source, "outage_start")) return true;
-    if (table_source_value(source, "time")) return false;
+    *sessions = table_source_value(source, "start") || table_source_value(source, "end") ||
+                table_source_value(source, "duration") || table_source_value(source, "outage_start");
+    if (*sessions || table_source_value(source, "time"))
+        return true;
 
     guint session[COLUMNS], event[COLUMNS];
     guint header = sheet_find_header(table, of_sessions, COLUMNS, session);
-    if (header == SHEET_NONE) return has_only_session_times(table);
-    if (sheet_find_header(table, of_events, COLUMNS, event) == SHEET_NONE) return true;
+    *sessions = header != SHEET_NONE || has_only_session_times(table);
+    if (header == SHEET_NONE || sheet_find_header(table, of_events, COLUMNS, event) == SHEET_NONE)
+        return true;
 
     guint last = table->rows - 1;
-    bool shares_time = event[TIME] == session[START] || event[TIME] == session[END];
-    if (!shares_time && !g_ascii_isdigit(*sheet_cell(table, last, session[START]))) return false;
-
     bool is_only_date = title_match(sheet_cell(table, header, event[TIME]), TRACE_DATE_TITLES) &&
                         !strchr(sheet_cell(table, last, event[TIME]), ':');
-    if ((shares_time || is_only_date) && !has_transitions(table, header, event[EVENT])) return true;
+    if (event[TIME] == session[START] || event[TIME] == session[END] || is_only_date)
+        return true;
 
+    *sessions = false;
     g_autofree char *start = title_as_argument(sheet_cell(table, header, session[START]));
-    sheet_note(table, "each row is read as one event; if it is an interval, write table(FILE, start = %s)", start);
-    return false;
+    return !g_ascii_isdigit(*sheet_cell(table, last, session[START])) ||
+           sheet_fault(table, header, SIM_ERROR_SYNTAX, error,
+                       "a row can be an event or an interval; write table(FILE, time = COLUMN) or start = %s", start);
 }
 
 static bool check_choices(const List *list)
@@ -813,6 +731,7 @@ static void main_columns(const List *list, bool sessions, SheetColumn wanted[COL
         { "outage_start", START }, { "outage_end", END }, { "duration", END },
     };
     memcpy(wanted, sessions ? list->of_sessions : of_events, sizeof of_events);
+    wanted[NODE].optional = g_strcmp0(table_source_value(&list->table.source, "node"), "none") == 0;
     for (size_t i = 0; i < G_N_ELEMENTS(others); i++)
         if (table_source_value(&list->table.source, others[i].key))
             wanted[others[i].role] = (SheetColumn){ others[i].key, others[i].key, false, NULL };
@@ -834,8 +753,10 @@ static bool assign_columns(List *list, bool sessions)
         roles[count++] = role;
     }
 
-    guint found[ROLES];
+    guint found[ROLES] = { 0 };
     if (!sheet_assign_columns(&list->table, wanted, count, found, list->draft->error)) {
+        if (list->table.titles && found[NODE] == SHEET_NONE && !wanted[NODE].optional)
+            error_append(list->draft->error, "for the log of one node, write node = none");
         if (!sessions && !table_source_value(&list->table.source, "time") &&
             !table_source_value(&list->table.source, "event"))
             error_append(list->draft->error, "if each row is an outage, write table(FILE, node = COLUMN, outage_start = "
@@ -857,14 +778,19 @@ static bool check_session_columns(const List *list)
                        "no such column; choose it by its title");
 }
 
-/* The cause of an error in a row can be a wrong guess about the columns. */
-static bool blame_guess(const List *list)
+/* In a log, a column `id` that repeats no value can number the rows, while another column has the nodes. */
+static bool check_row_ids(const List *list)
 {
-    g_autofree char *roles = error_text(list->table.roles->str);
-    g_autofree char *text = g_strdup_printf("the columns were guessed (%s); to choose them, write table(FILE, node = "
-                                            "COLUMN, …) with time and event, or with start and end or duration", roles);
-    error_append(list->draft->error, list->table.guessed_column ? text : NULL);
-    return false;
+    const Sheet *table = &list->table;
+    guint nodes = list->at[NODE];
+    if (!table->titles || table->width <= COLUMNS || table_source_value(&table->source, "node") ||
+        !title_match(table->titles[nodes], "id"))
+        return true;
+
+    return !sheet_is_distinct(table, 0, nodes) ||
+           sheet_fault(table, SHEET_NONE, SIM_ERROR_SYNTAX, list->draft->error,
+                       "the column '%s' can number the rows or name the nodes; write table(FILE, node = COLUMN)",
+                       table->titles[nodes]);
 }
 
 /* Only the rows show whether a column of dates is in use: it completes times of day. */
@@ -911,14 +837,14 @@ static bool read_list(List *list)
         sheet_unfold(table, of_sessions, COLUMNS);
     adopt_comment(table);
     list->of_sessions = session_columns(table);
-    bool sessions = has_sessions(table);
-    if (!check_choices(list) || !assign_columns(list, sessions) || (sessions && !check_session_columns(list)))
+    bool sessions;
+    if (!find_form(table, &sessions, list->draft->error) || !check_choices(list) || !assign_columns(list, sessions) || (sessions && !check_session_columns(list)) ||
+        !check_row_ids(list))
         return false;
-    if (!table->titles && !table->source.keys->len) order_columns(list);
 
     list->times = time_column_first(list->draft, table, list->at[TIME], list->at[END]);
     time_column_add_hours(&list->times, list->at[HOUR]);
-    if (!(sessions ? read_sessions(list) : read_events(list))) return blame_guess(list);
+    if (!(sessions ? read_sessions(list) : read_events(list))) return false;
     note_choices(list, sessions);
     note_several_nodes(list);
 

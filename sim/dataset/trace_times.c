@@ -395,23 +395,20 @@ void time_column_note_unused(const TimeColumn *times, const guint *used, guint c
     for (guint i = 0; i < count; i++)
         is_used[MIN(used[i], table->width)] = true;
 
-    g_autoptr(GString) titles = g_string_new(NULL);
-    guint unused = 0;
+    g_autoptr(GPtrArray) titles = g_ptr_array_new_with_free_func(g_free);
     bool may_have_times = false;
     for (guint column = 0; table->titles && column < table->width; column++) {
         if (is_used[column] || !*table->titles[column] || first_filled_row(table, column) == table->rows)
             continue;
 
         may_have_times = may_have_times || has_digits(table, column);
-        if (++unused <= TITLES_SHOWN)
-            g_string_append_printf(titles, "%s'%s'", titles->len ? ", " : "", table->titles[column]);
+        g_ptr_array_add(titles, g_strdup_printf("'%s'", table->titles[column]));
     }
 
-    if (unused > TITLES_SHOWN)
-        g_string_append_printf(titles, " and %u more", unused - TITLES_SHOWN);
-    if (unused)
+    g_autofree char *list = texts_listed(titles, TITLES_SHOWN);
+    if (titles->len)
         sheet_note(
-            table, "the column%s %s %s not used%s", unused > 1 ? "s" : "", titles->str, unused > 1 ? "are" : "is",
+            table, "the column%s %s %s not used%s", titles->len > 1 ? "s" : "", list, titles->len > 1 ? "are" : "is",
             may_have_times ? " (dates for times of day need the title date or end_date, and hours for dates need "
                              "table(FILE, hour = COLUMN) or end_hour)"
                            : "");

@@ -104,13 +104,10 @@ static bool is_permutation(const Sheet *table, guint column, guint *first)
 
 static bool has_unique_names(const Sheet *table, guint column)
 {
-    g_autoptr(GHashTable) seen = g_hash_table_new(g_str_hash, g_str_equal);
-    for (guint row = 0; row < table->rows; row++) {
-        const char *cell = sheet_cell(table, row, column);
-        if (!*cell || strchr("[{", *cell) || !g_hash_table_add(seen, (char *)cell))
+    for (guint row = 0; row < table->rows; row++)
+        if (strchr("[{", *sheet_cell(table, row, column))) /* also finds the end of an empty cell */
             return false;
-    }
-    return true;
+    return sheet_is_distinct(table, 0, column);
 }
 
 /* Returns the column that seems to have names, although its title leaves a doubt; or SHEET_NONE. */

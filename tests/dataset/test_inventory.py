@@ -54,7 +54,7 @@ for name, count, first in [("groups.yml", 5, "oak.example"), ("overlapping-group
     check(re.match(rf"content +{count} nodes .*the first is {first}\n", shown.stdout) is not None, f"topology {name}",
           shown)
 refuses("two lists", "two-lists.yml", "'senders' (1), 'listeners' (2); choose one or more with table(FILE, rows =")
-check("'senders' (1)" in banyan("topology", "two-lists.yml").stdout, "topology names them beside its guess")
+check("'senders' (1)" in banyan("topology", "two-lists.yml").stderr, "topology names them too")
 reads("a range", "range.yml", 8, "edge01.example")
 refuses("a range outside of Ansible", document({"nodes": {"a": {}, "w[1:3]": {}}}), "'w[1:3]' is a range")
 

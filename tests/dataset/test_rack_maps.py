@@ -52,9 +52,11 @@ for form, found in saved_forms(CASSANDRA):
 
 for what, line in {"an escaped colon": "192.0.2.1=east\\:r1", "a blank for the =": "192.0.2.1 east:r1",
                    "a colon for the =": "192.0.2.1: east:r1", "a continued value": "192.0.2.1=east:\\\n  r1",
-                   "a continued key": "192.0.2.1=\\\n  east:r1", "a comment": "192.0.2.1=east:r1 # old"}.items():
+                   "a continued key": "192.0.2.1=\\\n  east:r1"}.items():
     equal(rows(line + "\n192.0.2.2=east:r2\n"), HOSTS[:3], f"a line can have {what}")
 equal(rows("a=east:r#1\nb=east:r#2\n")[1:], ["a east r#1", "b east r#2"], "a # within a name begins no comment")
+equal(rows("a=east:r1 # old\nb=east:r1\n")[1:], ["a east r1 # old", "b east r1"], "nor does one after it, as in Java")
+equal(rows("a=Z\\u00FCrich:r1\nb=east:r2\n")[1], "a Zürich r1", "an escape of Java stands for its character")
 says(0, "links", "addresses with ports are no racks", "topology",
      write("g.txt", "192.0.2.1 oak:80\n192.0.2.2 oak:80\n"))
 

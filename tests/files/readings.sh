@@ -25,7 +25,7 @@ matrix=(three.ini --set 'network.latency=matrix(pairs.csv, ms, rtt)' --set netwo
 run "${matrix[@]}"; has '^latency_max_ms=8.5$'
 
 write pairs.csv a,b,rtt,src_port,dst_port 1,2,8,80,81 2,3,9,80,81
-run "${matrix[@]}"; has '^latency_max_ms=8.5$' "the columns 'a' and 'b' are read as the places"
+run "${matrix[@]}"; has '^latency_max_ms=8.5$'
 
 write pairs.csv from,to,latency,type ,2,8,fiber 2,3,9,fiber 8,4,9,fiber
 run "${matrix[@]}"; has 'status 2' 'pairs.csv:2: a place of the pair has no name'
@@ -107,9 +107,9 @@ write macs.csv start,end,ms 00:11:22:33:44:55,00:11:22:33:44:56,1 00:11:22:33:44
 topology macs.csv; has 'nodes +3' 'links +2'
 
 write visits.csv visitor,start_time,end_time 'x,2024-01-25 10:00,2024-01-25 11:00' 'y,2024-01-25 10:30,2024-01-25 12:00'
-topology visits.csv; has 'a trace of 2 nodes' 'lasts 7200 s' "'visitor' is read as the node"
+topology 'table(visits.csv, node = visitor)'; has 'a trace of 2 nodes' 'lasts 7200 s'
 tr , '\t' < visits.csv > visits.txt
-topology visits.txt; has 'a trace of 2 nodes' 'lasts 7200 s'
+topology visits.txt; has 'status 2' 'visits.txt:1: .*node = COLUMN'
 write visits.csv node,start,end a,soon,10 a,20,30
 topology visits.csv; has 'status 2' "visits.csv:2: time 'soon'"
 write visits.csv node,start,end a,45316.25,45316.5

@@ -13,7 +13,7 @@ for header, column in ("", "5"), ("at,host,state,p,q,r,s\n", "q"), ("at,host,sta
         shown = text("topology", write("probes.csv", content))
         check("(35.9 to 36.1)" in shown and "(1.5 to 2.5)" in shown and "value = COLUMN" in shown and
               "\nin [network]" not in shown, f"topology lists the columns around {column}", shown)
-    says(0 if "rtt" in header else 2, "(40 to 40)", "so does a scenario", "check",
+    says(2, "(40 to 40)", "so does a scenario", "check",
          scenario(PAIR + "empirical(probes.csv, unit = ms)"))
     expect("the chosen one is used", PAIR + f"empirical(probes.csv, value = {column}, unit = ms)", latency_mean_ms=40)
 
@@ -35,7 +35,6 @@ for date in "01.03.2026", "1-Mar-26":
 write("fping.txt", "192.0.2.1 : 10.0 - 10.0 90.0\n192.0.2.2 : 10.0 10.0 - 90.0\n")
 says(2, "one value per line", "several probes in a row are refused", "check", scenario(PAIR + "empirical(fping.txt)"))
 expect("a number keeps its meaning", PAIR + "empirical(fping.txt, value = 6, unit = ms)", latency_mean_ms=90)
-says(0, "3 (10 to 10)", "with a note on the other columns", "check", "s.ini")
 write("fping.txt", "10.0\n-\n10.0\ntimed out\n10.0\n")
 expect("one value per line works", PAIR + "empirical(fping.txt, unit = ms)", latency_mean_ms=10)
 

@@ -45,7 +45,7 @@ write("t.json", json.dumps([{"home": {"lat": 0, "lon": i}, "work": {"lat": 0, "l
 home = metrics(TWO + "cities(t.json, latitude = home.lat, longitude = home.lon)")["latency_max_ms"]
 write("t.csv", "lat,lon\n0,0\n0,1\n")
 expect("a path chooses among equal keys", TWO + "cities(t.csv)", latency_max_ms=home)
-says(0, "not 'work.lat'", "without it, a note names the other", "check", scenario(TWO + "cities(t.json)"))
+says(2, "latitude = COLUMN", "without it, an error asks", "check", scenario(TWO + "cities(t.json)"))
 
 write("t.json", json.dumps([{"host": host, "rtt_ms": {"avg": 7, "max": 9}} for host in "ab"]))
 expect("statistics are one value, their mean", TWO + "empirical(t.json)", latency_max_ms=7)

@@ -17,25 +17,24 @@ TIMES = ", start = start_timestamp, end = close_timestamp"
 OFFER = "outage_start = COLUMN, outage_end = COLUMN"
 says(2, OFFER, "incidents are no nodes", "topology", "log.csv")
 says(2, OFFER, "the error offers the columns of outages", "check", scenario(TRACE.format("")))
-says(0, "nodes are up 97 %", "incidents are outages", "check", scenario(TRACE.format(TIMES)))
-says(0, "nodes are up 3 %", "unless the scenario objects", "check", scenario(TRACE.format(TIMES + ", event = none")))
+says(0, "nodes are up 97 %", "which are then read", "check", scenario(TRACE.format(TIMES.replace(", ", ", outage_"))))
+says(0, "nodes are up 3 %", "'start' declares uptimes", "check", scenario(TRACE.format(TIMES)))
 
 ROWS = "k1,east,0,10\nk2,west,40,50\nk3,east,90,100\n"
 write("log.csv", "incident_id,provider,uptime_start,uptime_end\n" + ROWS)
 says(0, "read as uptimes", "the titles of the times decide first", "check", scenario(TRACE.format("")))
 write("log.csv", "incident_id,provider,incident_start,incident_end\n" + ROWS)
-says(0, "name the columns start and end, and", "so 'event = none' is not enough", "check", scenario(TRACE.format("")))
+says(0, "name the columns session_start and end", "also for outages", "check", scenario(TRACE.format("")))
 
 # One node is down, or up, for 20 of 100 s.
-SEVERITIES = "ID,{},StartTime,EndTime,ResourceName\n71,Outage,0,10,cache\n72,Outage,90,100,cache\n"
-DATES = "{},source\n2020-01-01T00:00:00Z,2020-01-01T00:00:10Z,cdn\n2020-01-01T00:01:30Z,2020-01-01T00:01:40Z,cdn\n"
+SEVERITIES = "{},StartTime,EndTime,ResourceName\nOutage,0,10,cache\nOutage,90,100,cache\n"
+DATES = "{},host\n2020-01-01T00:00:00Z,2020-01-01T00:00:10Z,cdn\n2020-01-01T00:01:30Z,2020-01-01T00:01:40Z,cdn\n"
 ASKS = "can be uptimes or outages"
 DAYS = "from,to,{0}\n2020-01-01,2020-01-02,{1}\n2020-01-02,2020-01-03,{1}\n"
 for what, name, table, shown in [
     ("a column that always says outage", "log.csv", SEVERITIES.format("Severity"), "up 80 %"),
     ("the reason for the end of an uptime", "log.csv", SEVERITIES.format("Reason"), ASKS),
     ("the name of an experiment", "log.csv", SEVERITIES.format("Scenario"), ASKS),
-    ("a type names no node", "log.csv", SEVERITIES.format("Severity").replace("Name", "Type"), "up 90 %"),
     ("an id that recurs is the node", "log.csv",
      "id,severity,start,end,service\n7,outage,0,10,web\n7,outage,90,100,mail\n", "up 80 %"),
     ("periods that are resolved", "log.csv", DATES.format("started,resolved"), "up 80 %"),

@@ -111,7 +111,7 @@ for content, first, advice, choice, result in [
     (PAIRS + "a,c,1\nd,e,1\n", "", "missing = drop", "missing = drop", "2 of 5 places removed"),
     ("from,to,x1,x2\na,b,5,1\nb,c,7,1\n", "", "value = COLUMN", "value = x2", "2 pairs from 2 lines"),
     ("# from,to,rtt_avg,rtt_min\na,b,5,1\nb,c,7,1\n", "", "value = COLUMN", "value = rtt_min", "2 pairs from 2 lines"),
-    ("a,b,rtt,src_port,dst_port\n1,2,8,80,81\n2,3,9,81,82\n", "", "from = COLUMN", "from = src_port, to = dst_port",
+    ("a,b,rtt,src_ip,dst_ip\n1,2,8,80,81\n2,3,9,81,82\n", "", "from = COLUMN", "from = src_ip, to = dst_ip",
      "2 pairs from 2 lines"),
     ("0,0,3\n0,0,4\n3,4,0\n", "", "zero = keep", "zero = keep", "3 rows"),
     ("0,1,5\n1,2,7\n", ", form = matrix", "form = pairs", "form = pairs", "2 pairs from 2 lines"),
@@ -144,10 +144,10 @@ follow("t.csv", "time,node,event\n1000,a,down\n3000,a,up\n", CHURN, "set 'unit =
 VIEWS = "user,start,watch_minutes\nv1,2025-01-20 10:00:00,30\nv2,2025-01-20 10:05:00,10\n"
 for content, first, advice, choice, seconds in [
     ("guest,room,login,end\na,x,0,1\nb,x,1,9\n", "FILE", "table(FILE, node = COLUMN)", "node = guest", 9),
-    (VIEWS, "FILE", "with start and end or duration", "start = start, duration = watch_minutes", 1800),
+    (VIEWS, "FILE", "use start and end", "start = start, duration = watch_minutes", 1800),
     (VIEWS, "table(FILE, end = watch_minutes)", "duration = watch_minutes", "start = start, duration = watch_minutes",
      1800),
-    ("who,what,at\na,join,0\nb,join,9\n", "FILE", "with time and event", "node = who, time = at, event = what", 9),
+    ("who,what,at\na,join,0\nb,join,9\n", "FILE", "table(FILE, time = COLUMN)", "node = who, time = at, event = what", 9),
     ("node,start,end,state\na,0,1,up\na,1,2,down\nb,0,9,slow\n", "FILE", "event = none", "event = none", 9),
     ("time,node,type,start,end\n1,a,crash,0,5\n2,b,crash,1,9\n", "FILE", "start = start", "start = start", 9),
 ]:

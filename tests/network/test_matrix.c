@@ -262,7 +262,7 @@ static void wrong_files_are_refused_with_their_line(void)
         { "0,1\n1,0\n", "min, rtt", "unknown value 'min'; use one of: ns, us, ms, s" },
         { "0,1\n1,0\n", "ms, rtt, drop", "'drop' was read as a column name; write missing = drop" },
         { "p,q,r,s\n1,2,3,4\n", "ms, rtt",
-            "m.txt:1: the columns are p, q, r, s; set 'from', 'to' and 'value' to three of them" },
+            "m.txt:1: the columns are p, q, r, s; name the two with the places: add from = COLUMN, to = COLUMN" },
         { "0,1\n1,0\n", "ms, rtt, mising = drop", "unknown argument 'mising'; did you mean 'missing'?" },
         { "0,1\n1,0\n", "ms, rtt, unit = s", "argument 'unit' is repeated; remove one" },
     };

@@ -114,6 +114,16 @@ char *sheet_choice_hint(const Sheet *table, const char *key, const char *value)
     return g_strdup_printf("%s(FILE, %s = %s)", table->source.call ? table->source.call : "table", key, value);
 }
 
+char *texts_listed(const GPtrArray *texts, guint shown)
+{
+    GString *list = g_string_new(NULL);
+    for (guint i = 0; i < MIN(texts->len, shown); i++)
+        g_string_append_printf(list, "%s%s", i ? ", " : "", (char *)texts->pdata[i]);
+    if (texts->len > shown)
+        g_string_append_printf(list, " and %u more", texts->len - shown);
+    return g_string_free(list, FALSE);
+}
+
 char *title_as_argument(const char *title)
 {
     return strpbrk(title, ",;=#()\"'$") ? title_key(title, false) : g_strdup(title);
@@ -135,30 +145,26 @@ static bool is_alternative(const Sheet *table, const SheetColumn *wanted, guint 
  * SHEET_NONE; `used` marks the columns that have a role. */
 static void note_choice(Sheet *table, const SheetColumn *wanted, guint taken, const bool *used)
 {
-    g_autoptr(GString) others = g_string_new(NULL);
+    g_autoptr(GPtrArray) titles = g_ptr_array_new_with_free_func(g_free);
     g_autofree char *key = sheet_key(wanted), *example = NULL;
-    guint alternatives = 0;
     for (guint c = 0; c < MIN(table->width, MAX_COLUMNS); c++) {
         if (used[c] || !is_alternative(table, wanted, c, taken))
             continue;
         if (!example)
             example = title_as_argument(table->titles[c]);
-        if (alternatives++ < ALTERNATIVES_SHOWN)
-            g_string_append_printf(others, "%s'%s'", alternatives > 1 ? ", " : "", table->titles[c]);
+        g_ptr_array_add(titles, g_strdup_printf("'%s'", table->titles[c]));
     }
-    if (alternatives > ALTERNATIVES_SHOWN)
-        g_string_append_printf(others, " and %u more", alternatives - ALTERNATIVES_SHOWN);
 
+    g_autofree char *others = texts_listed(titles, ALTERNATIVES_SHOWN);
     g_autofree char *hint = sheet_choice_hint(table, key, example ? example : "COLUMN");
     g_autofree char *none = sheet_choice_hint(table, key, "none");
     bool optional = wanted->rank && wanted->optional;
-    if (alternatives && taken == SHEET_NONE)
-        sheet_note(table, "%s %s not used; to choose the %s, write %s", others->str, alternatives > 1 ? "are" : "is",
+    if (titles->len && taken == SHEET_NONE)
+        sheet_note(table, "%s %s not used; to choose the %s, write %s", others, titles->len > 1 ? "are" : "is",
                    wanted->what, hint);
-    else if (alternatives)
+    else if (titles->len)
         sheet_note(table, "the column '%s' is used as the %s, not %s; to choose another, write %s%s%s",
-                   table->titles[taken], wanted->what, others->str, hint, optional ? ", or " : "",
-                   optional ? none : "");
+                   table->titles[taken], wanted->what, others, hint, optional ? ", or " : "", optional ? none : "");
     else if (taken != SHEET_NONE && optional && !title_match(table->titles[taken], key))
         sheet_note(table, "the column '%s' is used as the %s; to use none, write %s", table->titles[taken],
                    wanted->what, none);

@@ -129,6 +129,10 @@ static char *words_of(const char *title, size_t length)
 
 char *title_key(const char *title, bool bare)
 {
+    g_autofree char *plain = g_str_is_ascii(title) ? NULL : g_utf8_normalize(title, -1, G_NORMALIZE_NFKC);
+    if (plain)
+        title = plain; /* without full-width brackets */
+
     size_t before = 0, kept = 0;
     g_autofree char *part = bare ? last_part(title, &before) : NULL;
     bool cut = before > 1 && (strchr("([", title[before - 1]) || unit_is_known(part));
@@ -156,13 +160,17 @@ static bool is_taken(const guint *found, guint count, guint column)
     return false;
 }
 
-/* Returns the rank of a column of weights or values after a look at its cells, from the row `first` on.  One without
- * numbers comes last, so that an error can name it.  It does not count if the table makes sense without it. */
-static int rank_by_cells(const Sheet *table, guint first, guint column, guint count, int rank)
+/* Returns how well the title of a column fits a role; 0 if it does not.  A column of weights or values that has no
+ * numbers from the row `first` on comes last, so that an error can name it. */
+static int rank_column(const Sheet *table, const char *title, guint first, guint column, const SheetColumn *wanted)
 {
-    if (sheet_has_numbers(table, first, column))
-        return rank;
-    return count == 2 && table->width == 2 && sheet_has_numbers(table, first, !column) ? 0 : 1;
+    if (!*title || g_ascii_isdigit(*title))
+        return 0;
+    if (!wanted->rank)
+        return title_match(title, wanted->names);
+
+    int rank = wanted->rank(title);
+    return rank > 0 && !sheet_has_numbers(table, first, column) ? 1 : rank;
 }
 
 /* Returns the free column whose title in `row` fits best, and better than `min_rank`; or SHEET_NONE. */
@@ -170,15 +178,10 @@ static guint best_title(const Sheet *table, guint row, const SheetColumn *wanted
                         guint count)
 {
     guint best = SHEET_NONE;
+    guint shift = wanted->rank && sheet_has_row_names(table, row);
     for (guint c = 0; c < MIN(sheet_count(table, row), MAX_TITLES); c++) {
-        const char *title = sheet_cell(table, row, c);
-        if (!*title || g_ascii_isdigit(*title) || is_taken(found, count, c))
-            continue;
-
-        int rank = wanted->rank ? wanted->rank(title) : title_match(title, wanted->names);
-        if (rank > min_rank && wanted->rank)
-            rank = rank_by_cells(table, row + 1, c + sheet_has_row_names(table, row), count, rank);
-        if (rank > min_rank) {
+        int rank = rank_column(table, sheet_cell(table, row, c), row + 1, c + shift, wanted);
+        if (rank > min_rank && !is_taken(found, count, c)) {
             min_rank = rank;
             best = c;
         }
@@ -288,52 +291,57 @@ void sheet_role(Sheet *table, const char *what, guint column)
         g_string_append_printf(table->roles, "%u", column + 1);
 }
 
+bool sheet_counts_up(const Sheet *table, guint row, guint from)
+{
+    uint64_t number, before = 0;
+    for (guint c = from; c < MIN(sheet_count(table, row), table->width); c++, before = number)
+        if (!cell_whole(sheet_cell(table, row, c), &number) || (c > from ? number != before + 1 : number > 1))
+            return false;
+    return true;
+}
+
 /* True for the header ",0,1" that pandas writes for columns without names. */
 static bool has_numbered_header(const Sheet *table)
 {
-    uint64_t number;
-    for (guint c = 1; c < table->width; c++)
-        if (!cell_whole(sheet_cell(table, 0, c), &number) || number != c - 1)
-            return false;
-    return table->width > 1 && table->rows > 1 && !*sheet_cell(table, 0, 0) &&
-           strcmp(sheet_cell(table, 1, 0), "0") == 0;
+    return table->width > 1 && table->rows > 1 && !*sheet_cell(table, 0, 0) && *sheet_cell(table, 0, 1) == '0' &&
+           sheet_counts_up(table, 0, 1) && strcmp(sheet_cell(table, 1, 0), "0") == 0;
 }
 
-/* Gives the columns that have no known title to the roles that have no column, if only one way is possible. */
-static bool assign_others(Sheet *table, const SheetColumn *wanted, guint count, guint *found, GError **error)
+static bool ask_for_column(const Sheet *table, const SheetColumn *wanted, GError **error)
 {
-    guint unused = 0, unassigned = 0, required = 0, next = 0;
-    for (guint c = 0; c < table->width; c++)
-        unused += !is_taken(found, count, c) && !sheet_is_index(table, c);
-    for (guint i = 0; i < count; i++) {
-        unassigned += found[i] == SHEET_NONE;
-        required += found[i] == SHEET_NONE && !wanted[i].optional;
+    g_autofree char *all = g_strjoinv(", ", table->titles);
+    g_autofree char *key = sheet_key(wanted);
+    g_autofree char *hint = sheet_choice_hint(table, key, "COLUMN");
+    return sheet_fault(table, SHEET_NONE, SIM_ERROR_SYNTAX, error,
+                       "the columns are %s; give the column with the %s the title '%s', or write %s", all, wanted->what,
+                       key, hint);
+}
+
+/* True if the title of a column without a role fits the role `role` as well as that of its own column. */
+static bool has_rival(const Sheet *table, const SheetColumn *wanted, guint count, const guint *found, guint role)
+{
+    int own = rank_column(table, table->titles[found[role]], 0, found[role], &wanted[role]);
+    for (guint c = 0; c < MIN(table->width, MAX_TITLES); c++)
+        if (!is_taken(found, count, c) && rank_column(table, table->titles[c], 0, c, &wanted[role]) == own)
+            return true;
+    return false;
+}
+
+/* Fails unless the user or the titles decide the column of each required role.  A table that has only one role and one
+ * column, besides row numbers, needs no known title. */
+static bool check_roles(const Sheet *table, const SheetColumn *wanted, guint count, guint *found, GError **error)
+{
+    guint first = table->width > 1 && sheet_is_index(table, 0);
+    if (count == 1 && found[0] == SHEET_NONE && table->width == first + 1) {
+        found[0] = first;
+        return true;
     }
 
-    guint spare = unused - MIN(unused, required);
     for (guint i = 0; i < count; i++) {
-        if (found[i] != SHEET_NONE || (wanted[i].optional && !spare) || sheet_column_is_disabled(table, &wanted[i]))
+        if (wanted[i].optional || (found[i] != SHEET_NONE && sheet_chosen(table, &wanted[i])))
             continue;
-        if (unused < required || unused > unassigned) {
-            if (wanted[i].optional)
-                continue;
-            g_autofree char *all = g_strjoinv(", ", table->titles);
-            g_autofree char *key = sheet_key(&wanted[i]);
-            g_autofree char *hint = sheet_choice_hint(table, key, "COLUMN");
-            return sheet_fault(table, SHEET_NONE, SIM_ERROR_SYNTAX, error,
-                               "the columns are %s; give the column with "
-                               "the %s the title '%s', or write %s",
-                               all, wanted[i].what, key, hint);
-        }
-
-        spare -= wanted[i].optional;
-        while (is_taken(found, count, next) || sheet_is_index(table, next))
-            next++;
-        found[i] = next;
-        if (count > 1) {
-            table->guessed_column = true;
-            sheet_note(table, "the column '%s' is read as the %s", table->titles[next], wanted[i].what);
-        }
+        if (found[i] >= table->width || has_rival(table, wanted, count, found, i))
+            return ask_for_column(table, &wanted[i], error);
     }
     return true;
 }
@@ -398,8 +406,7 @@ bool sheet_assign_columns(Sheet *table, const SheetColumn *wanted, guint count, 
         return false;
 
     guint header = sheet_find_header(table, wanted, count, found);
-    bool named = header != SHEET_NONE;
-    if (!named && table->rows && (!sheet_has_value(table, 0) || has_numbered_header(table))) {
+    if (header == SHEET_NONE && table->rows && (!sheet_has_value(table, 0) || has_numbered_header(table))) {
         header = 0;
         match_titles(table, header, wanted, count, found);
     }
@@ -408,7 +415,7 @@ bool sheet_assign_columns(Sheet *table, const SheetColumn *wanted, guint count, 
         guint moved = sheet_take_header(table, header);
         for (guint i = 0; i < count; i++)
             found[i] += found[i] == SHEET_NONE ? 0 : moved;
-        if (!named && !assign_others(table, wanted, count, found, error))
+        if (!check_roles(table, wanted, count, found, error))
             return false;
     } else {
         assign_by_position(table, wanted, count, found);

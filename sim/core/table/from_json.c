@@ -310,3 +310,15 @@ bool sheet_from_json(Sheet *table, JsonNode *root, bool unfolds, GError **error)
     text->line = 0;
     return true;
 }
+
+void sheet_blame_geojson(const Sheet *table, GError **error)
+{
+    g_autofree char *type = json_value_text(json_child(table->document, "type"));
+    if (g_strcmp0(type, "FeatureCollection") != 0)
+        return;
+
+    g_clear_error(error);
+    sheet_fault(table, SHEET_NONE, SIM_ERROR_SYNTAX, error,
+                "the positions of GeoJSON are not supported; export a table with the columns name, latitude and "
+                "longitude");
+}

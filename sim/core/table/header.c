@@ -76,8 +76,7 @@ static RowNames find_row_names(const Sheet *table, guint header)
     if (table->separator == ' ' && begins_after(table, header, ' ') && !begins_after(table, first, ' '))
         return ROW_NAMES_MARKED;
 
-    g_autoptr(GHashTable) names = sheet_column_set(table, first, 0);
-    if (g_hash_table_size(names) < table->rows - first)
+    if (!sheet_is_distinct(table, first, 0))
         return ROW_NAMES_NONE;
 
     uint64_t number;

@@ -6,7 +6,7 @@
 
 enum { COLUMNS_SHOWN = 12 };
 
-static void append_range(GString *text, Sheet *table, guint column)
+static char *range_text(Sheet *table, guint column)
 {
     double min = NAN;
     double max = NAN;
@@ -20,30 +20,20 @@ static void append_range(GString *text, Sheet *table, guint column)
     }
 
     if (table->titles)
-        g_string_append_printf(text, "'%s'", table->titles[column]);
-    else
-        g_string_append_printf(text, "%u", column + 1);
-    g_string_append_printf(text, " (%.10g to %.10g)", min, max);
+        return g_strdup_printf("'%s' (%.10g to %.10g)", table->titles[column], min, max);
+    return g_strdup_printf("%u (%.10g to %.10g)", column + 1, min, max);
 }
 
 char *sheet_ranges(Sheet *table, const guint *ends)
 {
-    guint columns[COLUMNS_SHOWN];
-    guint count = 0;
-    for (guint c = 0; c < table->width; c++) {
-        if ((ends && (c == ends[0] || c == ends[1])) || !sheet_has_numbers(table, 0, c))
-            continue;
-        if (count < COLUMNS_SHOWN)
-            columns[count] = c;
-        count++;
-    }
-    if (count < 2)
+    g_autoptr(GPtrArray) ranges = g_ptr_array_new_with_free_func(g_free);
+    for (guint c = 0; c < table->width; c++)
+        if (!(ends && (c == ends[0] || c == ends[1])) && sheet_has_numbers(table, 0, c))
+            g_ptr_array_add(ranges, ranges->len < COLUMNS_SHOWN ? range_text(table, c) : NULL);
+    if (ranges->len < 2)
         return NULL;
 
-    g_autoptr(GString) text = g_string_new("several columns could have the values: ");
-    for (guint i = 0; i < MIN(count, COLUMNS_SHOWN); i++)
-        append_range(g_string_append(text, i ? ", " : ""), table, columns[i]);
-    if (count > COLUMNS_SHOWN)
-        g_string_append_printf(text, " and %u more", count - COLUMNS_SHOWN);
-    return error_text(text->str);
+    g_autofree char *list = texts_listed(ranges, COLUMNS_SHOWN);
+    g_autofree char *text = g_strconcat("several columns could have the values: ", list, NULL);
+    return error_text(text);
 }

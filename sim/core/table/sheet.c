@@ -298,6 +298,24 @@ void sheet_unfold(Sheet *table, const SheetColumn *wanted, guint count)
         read_document_again(table, false);
 }
 
+bool text_check_no_blocks(const Text *text, GError **error)
+{
+    const char *end = strstr(text->data, "\n}");
+    const char *open = end ? memchr(text->data, '{', (size_t)(end - text->data)) : NULL;
+    if (!open || open[1 + strspn(open + 1, " \t\r")] != '\n')
+        return true;
+
+    /* In a table, only a cell in quotes can have several lines. */
+    Text at = { .file = text->file, .line = 1 };
+    bool is_quoted = false;
+    for (const char *p = text->data; p < open; p++) {
+        at.line += *p == '\n';
+        is_quoted = *p != '\n' && is_quoted != (*p == '"');
+    }
+    return is_quoted || text_fault(&at, SIM_ERROR_SYNTAX, error,
+                                   "this format, with blocks in braces, is not supported; export the data as CSV");
+}
+
 bool sheet_read(Sheet *table, Text *text, guint least, GError **error)
 {
     g_autoptr(JsonNode) root = NULL;
@@ -307,7 +325,7 @@ bool sheet_read(Sheet *table, Text *text, guint least, GError **error)
         return sheet_read_json(table, text, root, least, error);
 
     sheet_init(table, text);
-    return find_table(table, least, error);
+    return text_check_no_blocks(text, error) && find_table(table, least, error);
 }
 
 bool sheet_open(Sheet *table, const char *path, guint least, GError **error)
@@ -382,6 +400,12 @@ GHashTable *sheet_column_set(const Sheet *table, guint first, guint column)
     for (guint row = first; row < table->rows; row++)
         g_hash_table_add(cells, (char *)sheet_cell(table, row, column));
     return cells;
+}
+
+bool sheet_is_distinct(const Sheet *table, guint first, guint column)
+{
+    g_autoptr(GHashTable) cells = sheet_column_set(table, first, column);
+    return g_hash_table_size(cells) == table->rows - first;
 }
 
 char *sheet_name(const Sheet *table, guint row, guint column)

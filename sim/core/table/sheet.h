@@ -36,7 +36,6 @@ typedef struct {
     GString *notes;          /* what was guessed or ignored, separated by "; " */
     GString *roles;          /* set by sheet_columns(): which column was taken for what */
     GHashTable *role_titles; /* the same as data: role -> title of its column, or NULL if that has none */
-    bool guessed_column;     /* sheet_columns() gave one of several roles a column with an unknown title */
     TableSource source;      /* set by sheet_open(): what the user has chosen */
     bool takes_unit;         /* set it before sheet_columns() if the user may choose the unit of bare numbers */
     const char *ignored;     /* titles, separated by |, whose columns users may expect to count; they get a note */
@@ -70,6 +69,9 @@ bool sheet_open(Sheet *table, const char *path, guint least, GError **error);
 bool sheet_read(Sheet *table, Text *text, guint least, GError **error);
 void sheet_clear(Sheet *table);
 G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(Sheet, sheet_clear)
+
+/* Fails for a text with blocks from "NAME {" to "}", as many programs keep their settings.  sheet_read() includes this. */
+bool text_check_no_blocks(const Text *text, GError **error);
 
 /* Makes a table from data that another reader has found in `file`.  `cells` has the titles and then the rows, each with
  * `width` texts or NULL; they are copied.  `lines` has the line of each row, or is NULL for JSON. */
@@ -135,6 +137,9 @@ bool sheet_fault(const Sheet *table, guint row, SimError code, GError **error, c
     G_GNUC_PRINTF(5, 6);
 void sheet_note(Sheet *table, const char *format, ...) G_GNUC_PRINTF(2, 3);
 
+/* Call it if the columns of positions are missing.  Replaces *error if the cause is that the file is GeoJSON. */
+void sheet_blame_geojson(const Sheet *table, GError **error);
+
 /* Passes the notes to file_note(), for loaders that have no notes of their own. */
 void sheet_tell(const Sheet *table);
 
@@ -156,8 +161,8 @@ typedef struct {
     int (*rank)(const char *title); /* for a weight or value, which any column of numbers could be; else NULL */
 } SheetColumn;
 
-/* Takes the header, if there is one, and sets found[i] to the column of wanted[i], or to SHEET_NONE.  Without known
- * titles, the columns are in the order of `wanted`.  Fails if a column is missing or cannot be identified.
+/* Takes the header, if there is one, and sets found[i] to the column of wanted[i], or to SHEET_NONE.  Without a
+ * header, the columns are in the order of `wanted`.  Fails if a column is missing or cannot be identified.
  * The choices of the user come first.  Where another column could be meant, a note says which one is used. */
 bool sheet_columns(Sheet *table, const SheetColumn *wanted, guint count, guint *found, GError **error);
 
@@ -182,6 +187,12 @@ void sheet_hide_comment(Sheet *table);
 /* True if the row has a value: a number, a date, or the bandwidth "unlimited". */
 bool sheet_has_value(const Sheet *table, guint row);
 
+/* True if the cells of a row, from the column `from` on, count up from 0 or 1. */
+bool sheet_counts_up(const Sheet *table, guint row, guint from);
+
+/* True if no two rows from `first` on have the same cell in this column. */
+bool sheet_is_distinct(const Sheet *table, guint first, guint column);
+
 /* Returns the set of the cells of a column, from the row `first` on.  Free the set. */
 GHashTable *sheet_column_set(const Sheet *table, guint first, guint column);
 
@@ -197,6 +208,9 @@ guint sheet_last_numbers(const Sheet *table);
 
 /* Returns how to write a choice, such as "table(FILE, weight = stake)".  Free it. */
 char *sheet_choice_hint(const Sheet *table, const char *key, const char *value);
+
+/* Returns the first `shown` texts with commas between them, and the number of the others.  Free it. */
+char *texts_listed(const GPtrArray *texts, guint shown);
 
 /* Returns a title in a form that can be an argument in a scenario.  Free it. */
 char *title_as_argument(const char *title);

@@ -22,7 +22,7 @@ int title_match(const char *title, const char *names)
     int part = 0;
     for (int i = 0; all[i]; i++) {
         if (strcmp(whole, all[i]) == 0 || strcmp(bare, all[i]) == 0)
-            return TITLE_WHOLE - RANK_STEP * i;
+            return TITLE_WHOLE - RANK_STEP * i - (strcmp(whole, all[i]) != 0); /* `end` is better than end_hour */
         g_autofree char *word = g_strdup_printf("|%s|", all[i]);
         if (!part && strlen(all[i]) > 2 && strstr(words, word))
             part = TITLE_PART - RANK_STEP * i;

@@ -47,19 +47,37 @@ static char *next_part(Text *text)
     return start + 1;
 }
 
+/* Appends the character of an escape such as \u00FC, which begins after the backslash.  Returns its last byte. */
+static const char *append_escape(GString *whole, const char *escape)
+{
+    enum { DIGITS = 4 };
+    g_autofree char *code = g_strndup(escape + 1, DIGITS);
+    guint64 character;
+    if (*escape == 'u' && strlen(code) == DIGITS && g_ascii_string_to_unsigned(code, 16, 1, 0xffff, &character, NULL) &&
+        g_unichar_validate((gunichar)character)) {
+        g_string_append_unichar(whole, (gunichar)character);
+        return escape + DIGITS;
+    }
+
+    g_string_append_c(whole, *escape);
+    return escape;
+}
+
 /* Appends a line without its comment and its escapes.  Returns true if a backslash continues it.  In Slurm, any # begins
- * a comment; in Cassandra, it can be part of a name. */
+ * a comment; in Cassandra, only one at the start of a line. */
 static bool append_part(GString *whole, char *part, bool is_slurm)
 {
     /* Slurm keeps the indent of a continued line.  Within a list, it would be an error. */
     bool keeps_indent = is_slurm && !g_str_has_suffix(whole->str, ",");
     for (const char *p = keeps_indent ? part : blanks_trim(part); *p; p++) {
-        bool begins_word = !whole->len || g_ascii_isspace(whole->str[whole->len - 1]);
-        if (*p == '#' && (is_slurm || begins_word))
+        if (*p == '#' && (is_slurm || !whole->len))
             return false;
-        if (*p == '\\' && !*++p)
+        if (*p != '\\')
+            g_string_append_c(whole, *p);
+        else if (p[1])
+            p = append_escape(whole, p + 1);
+        else
             return true;
-        g_string_append_c(whole, *p);
     }
     return false;
 }

@@ -81,15 +81,6 @@ static bool is_header(Sheet *table)
     return false;
 }
 
-/* True if the first two columns have texts, and share one of them. */
-static bool starts_with_names(const Sheet *table)
-{
-    for (guint row = 0; row < MIN(table->rows, 50); row++)
-        if (is_text(sheet_cell(table, row, 0)) && strcmp(sheet_cell(table, row, 0), sheet_cell(table, row, 1)) != 0 &&
-            occurs(table, 0, 1, 1, sheet_cell(table, row, 0))) return true;
-    return false;
-}
-
 static void make_titles(Sheet *table)
 {
     static const char *const defaults[] = { "source", "target", "weight" };
@@ -194,7 +185,7 @@ static bool take_ends_beside_peers(Reader *reader)
 }
 
 /* Takes the header, and finds the two columns with the ends of a link, by titles such as "source" and "target".
- * Without such titles, they are the first two columns, if the table is narrow or they share names. */
+ * Without such titles, they are the first two columns, if all others have values. */
 static bool find_ends(Reader *reader)
 {
     const TableSource *source = reader->draft->source;
@@ -234,11 +225,10 @@ static bool find_ends(Reader *reader)
     if (!sure && take_ends_beside_peers(reader)) return true;
     if (sure && pair_ends_are_certain(table->titles[ends[0]], table->titles[ends[1]])) reader->draft->guessed = false;
     else if (sure && (!has_usual_titles || table->width > 3)) note_ends(reader);
-    if (reader->named && !sure && MIN(ends[0], ends[1]) > 1 && starts_with_names(table)) reader->named = false;
     if (reader->named) return reader->named = sure, true;
     ends[0] = table->width > 2 && (!*table->titles[0] || sheet_is_index(table, 0));
     ends[1] = ends[0] + 1;
-    if (table->width < 2 || (table->width - ends[0] > 3 && (ends[0] || !starts_with_names(table)))) {
+    if (table->width < 2 || !pair_ends_leave_only_values(table, ends)) {
         g_autofree char *names = g_strjoinv(", ", table->titles);
         return sheet_fault(table, SHEET_NONE, SIM_ERROR_SYNTAX, reader->draft->error,
                            "the columns are %s; rename the two with the nodes of a link to source and target, or "

@@ -16,6 +16,7 @@ typedef struct {
     bool began_numbered;            /* the first links had only numbers */
     bool has_heads;                 /* some link has an arrow; without one, dashes only separate the nodes */
     bool counted;                   /* the first line has only the number of nodes */
+    unsigned first_line;            /* line number of the first link */
     unsigned after_header;          /* line number of the second link if only the first one has no weight, else 0 */
     const char *comment;            /* the line "# Nodes: 5 Edges: 7" of the file; NULL if there is none */
 } Reader;
@@ -155,6 +156,7 @@ static bool read_line(Reader *reader, char *line)
         return draft_fault(draft, "%u field%s; write 'a b' or 'a b weight'", count, count == 1 ? "" : "s");
     if (!reader->columns) {
         reader->columns = count;
+        reader->first_line = draft->text->line;
         reader->named = !text_is_number(fields[0], &number) || !text_is_number(fields[1], &number);
     } else if (count == 3 && reader->columns == 2 && reader->pairs->len == 1) {
         reader->after_header = draft->text->line;
@@ -230,10 +232,13 @@ bool format_edgelist(Draft *draft)
         if (comment && !reader.comment && strstr(line, "Nodes:")) reader.comment = line;
     }
     if (!reader.has_heads) g_clear_pointer(&draft->ways, g_byte_array_unref);
-    if (!reader.counted && (reader.columns == 2 || reader.after_header) &&
-        is_header((const IdPair *)pairs->data, pairs->len)) {
+    bool has_counts = !reader.counted && is_header((const IdPair *)pairs->data, pairs->len);
+    if (has_counts && reader.after_header) {
         drop_header(draft, pairs);
-        if (reader.columns == 2) draft->rival = "if the first line is a link, write format = csv";
+    } else if (has_counts && reader.columns == 2) {
+        draft->text->line = reader.first_line;
+        return draft_fault(draft, "this line can be a link, or count the nodes and links; for a link, write "
+                                  "format = csv; else begin the line with #");
     } else if (reader.after_header) {
         draft->text->line = reader.after_header;
         return wrong_width(draft, 3, 2);

@@ -34,7 +34,7 @@ bool json_has_peers(JsonNode *nodes);
 /* True for an object that maps each node to its neighbors. */
 bool json_is_adjacency(JsonObject *map);
 
-/* True for an object whose neighbors are no keys, as {"hub": ["x", "y"]}, unless it looks like a table or settings. */
+/* True for an object with lists of names, as {"hub": ["x", "y"]}, unless they look like the columns of a table. */
 bool json_may_be_adjacency(JsonObject *map);
 
 /* True if each key has a value for each key, also for itself. */

@@ -109,19 +109,6 @@ static bool is_title(const char *key)
                                         "longitude|source|target|src|dst|from|to|data|result|list|index") > TITLE_PART;
 }
 
-/* True if two names are formed alike: 1 and 20, a and b, n1 and n20, Oslo and Riga, or two long keys. */
-static bool look_alike(const char *a, const char *b)
-{
-    enum { MAX_WORD_LENGTH = 20 }; /* longer names of equal length are hashes or public keys */
-    size_t stem = strcspn(a, "0123456789"), length = strlen(a);
-    if (a[stem] && stem == strcspn(b, "0123456789") && b[stem] && strncmp(a, b, stem) == 0)
-        return true;
-    if (length == strlen(b) &&
-        (length > MAX_WORD_LENGTH || (length == 1 && g_ascii_isalpha(*a) && g_ascii_isalpha(*b))))
-        return true;
-    return g_ascii_isupper(*a) && g_ascii_isupper(*b) && !is_title(a) && !is_title(b);
-}
-
 /* True if the value can describe a link: a number, or an object of attributes without a list of peers. */
 static bool is_link_value(JsonNode *value)
 {
@@ -136,7 +123,6 @@ static bool is_link_value(JsonNode *value)
 typedef struct {
     JsonObject *map;
     guint shared; /* links from one key to another */
-    bool alike;   /* all neighbors have names of the same form as their key */
     bool words;   /* some link has a word or a list as its value */
     bool titles;  /* the neighbor of such a link is not a key, and looks like a column title */
 } AdjacencyEvidence;
@@ -144,7 +130,6 @@ typedef struct {
 static void record_neighbor(AdjacencyEvidence *evidence, const char *node, const char *neighbor)
 {
     evidence->shared += json_member(evidence->map, neighbor) && strcmp(node, neighbor) != 0;
-    evidence->alike = evidence->alike && look_alike(node, neighbor);
 }
 
 /* True if the value of the key `node` can be a list or map of neighbors, or is null.  Adds them to the evidence. */
@@ -176,37 +161,18 @@ static bool has_neighbors(AdjacencyEvidence *evidence, const char *node)
     return is_container(value) || json_node_is_null(value);
 }
 
-/* Every object of objects could be read as a graph.  It is one only if some neighbor is also a key, or if all
- * neighbors have names like the keys.  Words as values are more usual in settings, so they need both, or enough links
- * to join all keys. */
+/* Every object of objects could be read as a graph.  It is one only if some neighbor is also a key.  Words as values
+ * are more usual in settings, so they need enough such links to join all keys. */
 bool json_is_adjacency(JsonObject *map)
 {
     g_autoptr(GList) names = map ? json_object_get_members(map) : NULL;
-    AdjacencyEvidence evidence = { .map = map, .alike = true };
-    bool has_container = false;
-    for (const GList *name = names; name; name = name->next) {
+    AdjacencyEvidence evidence = { .map = map };
+    for (const GList *name = names; name; name = name->next)
         if (!has_neighbors(&evidence, name->data))
             return false;
-        has_container = has_container || is_container(json_member(map, name->data));
-    }
 
-    if (!has_container || !evidence.words)
-        return has_container && (evidence.shared || evidence.alike);
     return evidence.shared &&
-           (evidence.alike || (!evidence.titles && evidence.shared + 1 >= json_object_get_size(map)));
-}
-
-/* True if the object can hold the attributes of a link to a neighbor: it has no source, stake or nested object. */
-static bool may_be_attributes(JsonObject *object)
-{
-    JsonNode *ends[2];
-    g_autoptr(GList) names = json_object_get_members(object);
-    for (const GList *name = names; name; name = name->next) {
-        int weight = title_rank_weight(name->data);
-        if ((weight >= TITLE_SURE && weight < TITLE_WHOLE) || json_map(json_member(object, name->data)))
-            return false;
-    }
-    return !json_link_ends(object, ends) && !json_member_among(object, "source|from|src");
+           (!evidence.words || (!evidence.titles && evidence.shared + 1 >= json_object_get_size(map)));
 }
 
 static bool has_only_numbers(JsonNode *list)
@@ -218,69 +184,35 @@ static bool has_only_numbers(JsonNode *list)
     return true;
 }
 
-/* True if the value can have the neighbors of one node, and is no graph itself. */
-static bool has_leaves(JsonNode *value)
+static bool is_list_of_names(JsonNode *value)
 {
-    JsonNode *ends[2];
-    g_autoptr(GList) leaves = json_values(value);
-    bool inner = false;
-    for (const GList *leaf = leaves; leaf; leaf = leaf->next) {
-        if (json_map(leaf->data) ? !may_be_attributes(json_map(leaf->data)) : !has_only_numbers(leaf->data))
+    g_autoptr(GList) items = json_values(value);
+    for (const GList *item = items; item; item = item->next)
+        if (!JSON_NODE_HOLDS_VALUE(item->data))
             return false;
-        g_autoptr(GList) content = json_values(leaf->data);
-        inner = inner || content;
-    }
-
-    return !inner || !(json_is_adjacency(json_map(value)) || json_link_ends(json_map(value), ends) ||
-                       json_member_among(json_map(value), JSON_PARTS));
+    return json_list(value) != NULL;
 }
 
-/* True if the values of two keys could be two columns or rows of a table: lists of equal length with numbers or a
- * title, or numbers with the same keys. */
-static bool are_parts_of_table(JsonObject *map, const char *key, const char *next)
+/* True if the lists of two keys could be two columns of a table: they are equally long, with numbers or a title. */
+static bool are_columns(JsonObject *map, const char *key, const char *next)
 {
-    JsonNode *one = json_member(map, key), *other = json_member(map, next);
-    g_autoptr(GList) values = json_values(one), others = json_values(other);
-    if (!values || g_list_length(values) != g_list_length(others))
+    JsonArray *one = json_list(json_member(map, key));
+    JsonArray *other = json_list(json_member(map, next));
+    if (!other || !json_array_get_length(one) || json_array_get_length(one) != json_array_get_length(other))
         return false;
-    if (json_list(one))
-        return is_title(key) || (has_only_numbers(one) && !strpbrk(key, "0123456789"));
-
-    g_autoptr(GList) names = json_object_get_members(json_map(one));
-    for (const GList *name = names; name; name = name->next)
-        if (!json_member(json_map(other), name->data) || json_map(json_member(json_map(one), name->data)))
-            return false;
-    return true;
-}
-
-/* True if a key of the object looks like a title. */
-static bool has_titles(JsonObject *object)
-{
-    g_autoptr(GList) names = object ? json_object_get_members(object) : NULL;
-    for (const GList *name = names; name; name = name->next)
-        if (is_title(name->data))
-            return true;
-    return false;
+    return is_title(key) || (has_only_numbers(json_member(map, key)) && !strpbrk(key, "0123456789"));
 }
 
 bool json_may_be_adjacency(JsonObject *map)
 {
     g_autoptr(GList) names = map ? json_object_get_members(map) : NULL;
-    AdjacencyEvidence evidence = { .map = map, .alike = true };
-    bool has_container = false;
     for (const GList *name = names; name; name = name->next) {
-        JsonNode *value = json_member(map, name->data);
-        if (!has_neighbors(&evidence, name->data) || !has_leaves(value))
-            return false;
-        has_container = has_container || is_container(value);
-        if (!names->next)
-            break; /* a single key is neither a table nor a list of settings */
-
         const GList *next = name->next ? name->next : names;
-        if (evidence.words || has_titles(json_map(value)) || are_parts_of_table(map, name->data, next->data))
+        if (!is_list_of_names(json_member(map, name->data)) ||
+            (next != name && are_columns(map, name->data, next->data)))
             return false;
     }
-    return has_container;
+    return names != NULL;
 }
 
 bool json_is_full_matrix(JsonObject *map)

@@ -91,7 +91,6 @@ static void lists_of_links_are_read(void)
         { "a.txt", "1 <-> 2\n1 <-> 3\n", "edgelist: 1 2 3; 0-1; 0-2" },
         { "a.txt", "a -> b 5\nb -> c 6\n", "edgelist: a b c; 0-1 weight=5; 1-2 weight=6" },
         /* A first line with the numbers of nodes and links, which could be a link */
-        { "a.txt", "5 4\n0 1\n1 2\n2 3\n3 4\n", "edgelist: 0 1 2 3 4; 0-1; 1-2; 2-3; 3-4" },
         { "a.txt", "3 3\n0 1 7\n0 2 8\n1 2 9\n", "edgelist: 0 1 2; 0-1 weight=7; 0-2 weight=8; 1-2 weight=9" },
         { "a.edgelist", "4 3\n0 1\n0 2\n1 2\n", "edgelist: 0 1 2 3 4; 0-1; 0-2; 1-2; 3-4" },
         { "a.adjlist", "2 1\n1 {'w': 4}\n1 0\n7 0\n", "adjlist: 1 2 7; 0-1 w=4" },

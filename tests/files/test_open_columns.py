@@ -1,0 +1,92 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""If a file leaves a column or a meaning open, an error asks for it.  A format without a reader is called so."""
+import json
+
+from by_hand import expect, scenario
+from lab import banyan, check, end, says, text, write
+
+PAIR = "[overlay] nodes = 2; [network] placement = in-order; latency = "
+GRAPH = "[overlay] kind = file; path = "
+TRACE = "[failure f] kind = churn; trace = "
+
+
+def asks(what, content, use, question, name="t.csv"):
+    write(name, content)
+    done = banyan("check", scenario(use.replace("FILE", name)))
+    check(done.returncode == 2 and f"{name}:" in done.stderr and question in done.stderr and
+          done.stderr.count("\n") == 1, what, done.stdout + done.stderr)
+
+
+# ---- a column that is left over gets no role ----
+
+# One host is down for 30 of 100 s.
+OUTAGES = [{"state": "down", "start": 0, "end": 10}, {"state": "offline", "start": 80, "end": 100}]
+for source in "FILE", "table(FILE, outage_start = start, outage_end = end)":
+    asks("neither the end nor the state is a node", json.dumps(OUTAGES), TRACE + source, "node = none", "t.json")
+shown = " ".join(text("topology", "table(t.json, node = none)").split())
+check("a trace of 1 node" in shown and "up 70 %" in shown, "the log of one node", shown)
+
+for what, content, use, question in [
+    ("a rank is no weight", "name,rank\na,1\nb,2\nc,3\n", "[overlay] weights = FILE", "weight = COLUMN"),
+    ("a height is no longitude", "name,lat,height\na,1,9\nb,2,8\n", PAIR + "cities(FILE)", "longitude = COLUMN"),
+    ("a price is no download", "share,upload,price\n1,5 Mbit/s,9\n", "[network] classes = FILE", "download = COLUMN"),
+    ("a day is no place", "day,probe,anchor,rtt\n1,a,b,5\n2,b,a,5\n", PAIR + "matrix(FILE, ms, rtt, value = rtt)",
+     "from = COLUMN"),
+    ("the number of a link is no node", "link,left,right\n7,0,1\n8,1,2\n", GRAPH + "FILE", "from = COLUMN"),
+    ("nor is that of an outage", "id,service,outage_start,outage_end\n1,a,0,10\n2,a,20,30\n", TRACE + "FILE",
+     "node = COLUMN"),
+    ("without a header, the columns have their order", "up,3,100\ndown,3,200\n", TRACE + "FILE", "t.csv:1"),
+]:
+    asks(what, content, use, question)
+
+# ---- of several columns that fit, none is the first ----
+
+CLOUDS = "from_cloud,from_region,to_cloud,to_region,rtt\nx,a,x,b,10\nx,b,y,c,30\ny,c,x,a,50\n"
+asks("clouds or regions as places", CLOUDS, PAIR + "matrix(FILE, ms, rtt)", "from = COLUMN, to = COLUMN")
+asks("clouds or regions as nodes", CLOUDS, GRAPH + "FILE", "from = COLUMN, to = COLUMN")
+expect("the regions are chosen", PAIR + "matrix(t.csv, ms, rtt, from = from_region, to = to_region)", latency_max_ms=5)
+
+for what, content, use, question in [
+    ("ports are no nodes", "near,far,src_port,dst_port\na,b,1,2\nb,c,1,2\n", GRAPH + "FILE", "from = COLUMN"),
+    ("nor are regions", "r1,r2,region1,region2\na,b,x,y\nb,c,y,x\n", GRAPH + "FILE", "from = COLUMN"),
+    ("two hosts in a trace", "time,old_host,new_host,event\n1,a,b,down\n", TRACE + "FILE", "node = COLUMN"),
+    ("two uploads", "share,upload_low,upload_max,download\n1,1 Mbit/s,2 Mbit/s,9 Mbit/s\n",
+     "[network] classes = FILE", "upload = COLUMN"),
+]:
+    asks(what, content, use, question)
+
+write("t.csv", "duration,rtt_avg\n60,7\n")
+expect("the duration of a measurement is no latency", "[overlay] nodes = 2; [network] latency = "
+       "empirical(t.csv, unit = ms)", latency_max_ms=7)
+
+# ---- meanings ----
+
+ROWS = "a,0,10,{}\na,90,100,{}\n"
+asks("an incident can have ended an uptime", "node,start,end,incident_id\n" + ROWS.format(1, 2), TRACE + "FILE",
+     "uptimes or outages")
+asks("so can a crash", "node,start,end,type\n" + ROWS.format("crash", "leave"), TRACE + "FILE", "uptimes or outages")
+asks("the first link of a chain can look like its size", "3 2\n2 1\n1 0\n", GRAPH + "FILE", "format = csv", "t.txt")
+expect("and is then declared", GRAPH + "t.txt; format = csv", latency_max_ms=30)
+
+# ---- formats ----
+
+POINTS = [{"type": "Feature", "properties": {"id": i}, "geometry": {"type": "Point", "coordinates": [10.5 + i, 50.1]}}
+          for i in range(3)]
+for kind in "cities", "coordinates":
+    asks(f"GeoJSON as {kind}", json.dumps({"type": "FeatureCollection", "features": POINTS}), f"{PAIR}{kind}(FILE)",
+         "GeoJSON are not supported", "t.json")
+
+BLOCKS = "# map\noption tries 7\n" + "".join(f"host box{i} {{\n\tid -{i}\n\talg list\n}}\n" for i in range(3))
+for use in GRAPH + "FILE", "[overlay] node-table = FILE", "[overlay] node-table = table(FILE, name = none)":
+    asks("blocks in braces", BLOCKS, use, "map.txt:3: this format, with blocks in braces, is not supported", "map.txt")
+says(2, "blocks in braces", "topology says so too", "topology", "map.txt")
+says(0, "2 nodes", "a cell can have such a block", "topology", write("t.csv", 'host,tags\na,"{\n}"\nb,"{\n}"\n'))
+
+# ---- merged members of YAML ----
+
+for merged in "*d", "[*d, {rack: r9}]", "*l":
+    write("t.yaml", "d: &d {rack: r1}\nl: &l [*d, {rack: r9}]\nnodes:\n"
+          f"- {{name: a, <<: {merged}}}\n- {{<<: {merged}, name: b, rack: r2}}\n")
+    shown = " ".join(text("topology", "t.yaml").split())
+    check("the first is a " in shown and "rack: r1, r2" in shown, f"own members come first, and win over {merged}", shown)
+end()
