@@ -71,15 +71,21 @@ static void note_idle_sources(const Making *making, const Part *workload)
               busy == 1 ? "" : "s", count);
 }
 
-/* A standby must not change who takes part, because that would change the failures. */
-static void check_standbys_take_part(const Making *making, const Part *workload)
+/* Needs nodes that have no other error, because an unknown node is replaced by node 0. */
+static void check_standbys(const Making *making, const Part *workload)
 {
     const Scenario *scenario = making->scenario;
     PublishSchedule schedule;
-    if (!publish_schedule(workload->variant, workload->config, &schedule) || !schedule.standby ||
-        scenario_effective_overlay(scenario) == GROUP_ALL_FORWARD)
+    if (!publish_schedule(workload->variant, workload->config, &schedule) || !schedule.standby)
         return;
 
+    const Keys *keys = making_keys(making, "workload", workload->name);
+    if (nodes_contain(schedule.standby, schedule.sources->ranges->first))
+        keys_fault(keys, "standby", "includes the source, which cannot stand in for itself; list other nodes");
+    if (scenario_effective_overlay(scenario) == GROUP_ALL_FORWARD)
+        return;
+
+    /* A standby must not change who takes part, because that would change the failures. */
     const Group *group = scenario->groups->pdata[0];
     const Nodes *members = nodes_meant(scenario, &group->members, NULL);
     if (node_set_size(&(NodeSet){ .members = *members }, scenario->nodes) == scenario->nodes)
@@ -91,7 +97,7 @@ static void check_standbys_take_part(const Making *making, const Part *workload)
         if (nodes_contain(members, standbys[i]))
             continue;
 
-        keys_fault(making_keys(making, "workload", workload->name), "standby",
+        keys_fault(keys, "standby",
                    "must be on the overlay, which can lack all but the members of [group %s]; list the standbys in its "
                    "'members', or use overlay = all",
                    group->name);
@@ -155,7 +161,7 @@ void fits_selectors(const Making *making)
 
     for (guint i = 0; i < scenario->workloads->len; i++) {
         note_idle_sources(making, scenario->workloads->pdata[i]);
-        check_standbys_take_part(making, scenario->workloads->pdata[i]);
+        check_standbys(making, scenario->workloads->pdata[i]);
     }
     if (scenario->sites && (scenario->sites->kind == SITES_PLACES || scenario->sites->kind == SITES_COLUMN))
         note_site_names(scenario, making_keys(making, "network", NULL));
