@@ -64,6 +64,14 @@ static bool tells_idle_limit(const Description *setup, guint variant, const Phra
            !store_was_too_small(setup->samples, key);
 }
 
+static bool tells_plugin_default(const Description *setup, guint variant, const Phrase *phrase)
+{
+    const Ini *settings = settings_of_variant(setup->samples, variant);
+    const Section *section = settings_section(settings, phrase->section);
+    return section && !section_entry(section, phrase->keys) && setting_param(settings, section, phrase->keys, true) &&
+           !setting_param(settings, section, phrase->keys, false);
+}
+
 /* A caption has the kinds, the phrases with a terse form, and what the scenario has written.  A single overlay has
  * room for its name. */
 static const char *terse_phrase(const Description *setup, guint variant, const Phrase *phrase)
@@ -88,7 +96,8 @@ const char *description_phrase(const Description *setup, guint variant, const Ph
         return terse_phrase(setup, variant, phrase);
     if (!setup->is_brief)
         return phrase->text;
-    return tells_idle_limit(setup, variant, phrase) ? "" : phrase->brief;
+    return tells_idle_limit(setup, variant, phrase) || tells_plugin_default(setup, variant, phrase) ? ""
+                                                                                                    : phrase->brief;
 }
 
 char *description_setting(const Description *setup, const Ini *settings, const Section *section, const char *key,

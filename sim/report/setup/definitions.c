@@ -42,6 +42,9 @@ static guint add_variants(GArray *definitions, const Samples *samples, const GAr
     for (guint i = 0; lines->len && i < variants->len; i++) {
         guint variant = g_array_index(variants, guint, i);
         const char *line = lines->pdata[variant];
+        if (g_ascii_strcasecmp(line, samples_label(samples, variant)) == 0)
+            continue;
+
         words += add_definition(definitions, samples_label(samples, variant), line);
         words += strchr(line, '\n') ? MAX_WORDS : 0;
     }
