@@ -7,6 +7,7 @@
 #include "figure/plot_roles.h"
 #include "network/network.h"
 #include "report/stored/settings.h"
+#include "scenario/plot_at.h"
 
 bool plot_key_lists_targets(const SweepKey *key)
 {
@@ -18,26 +19,13 @@ bool plot_key_is_names(const SweepKey *key)
     return !key->numeric || plot_key_lists_targets(key);
 }
 
-static char *without_blanks(const char *text)
-{
-    g_auto(GStrv) parts = g_strsplit(text, " ", -1);
-    return g_strjoinv("", parts);
-}
-
 /* Returns the index of a value of the key, written as in the scenario or as in figures; -1 if it has none. */
 static int find_value(const SweepKey *key, const char *text)
 {
-    g_autofree char *packed = without_blanks(text);
-    for (guint i = 0; i < key->count; i++) {
-        const SweepValue *value = &key->values[i];
-        g_autofree char *shown = without_blanks(value->mark);
-        double number;
-        bool is_plain = value->unit == UNIT_NONE || value->unit == UNIT_SHARE;
-        bool is_number = is_plain ? parse_number(text, &number, NULL) || parse_quantity(text, UNIT_SHARE, &number, NULL)
-                                  : parse_quantity(text, value->unit, &number, NULL);
-        if (strcmp(shown, packed) == 0 || strcmp(value->raw, text) == 0 || (is_number && number == value->value))
+    for (guint i = 0; i < key->count; i++)
+        if (plot_at_equal(text, key->values[i].mark) || plot_at_equal(text, key->values[i].raw) ||
+            plot_at_equal(text, plot_value_name(key, &key->values[i])))
             return (int)i;
-    }
     return -1;
 }
 

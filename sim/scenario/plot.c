@@ -6,6 +6,7 @@
 #include "scenario/look.h"
 #include "scenario/make.h"
 #include "scenario/metrics.h"
+#include "scenario/plot_at.h"
 #include "scenario/quantity.h"
 
 typedef struct {
@@ -125,6 +126,10 @@ static void check_y(const Keys *keys, const Config *plot)
             keys_fault(keys, "y", "'%s' is a share that should be 0; remove misses()", names[i]);
         else if (!is_series || of_misses)
             plot_check_metric(keys, "y", is_series ? quantity_series(names[i]).like : names[i], of_misses);
+
+        g_autofree char *no_series = in_time ? plot_lacks_series(names[i]) : NULL;
+        if (no_series)
+            keys_fault(keys, "y", "%s", no_series);
         for (guint k = 0; k < i; k++)
             if (g_str_equal(names[k], names[i]) && (misses >> k & 1) == of_misses)
                 keys_fault(keys, "y", "'%s' is listed twice; remove one", names[i]);
@@ -231,7 +236,7 @@ static void check_part(const Keys *keys, const Config *plot, const Plan *plan)
     for (size_t i = 0; i < G_N_ELEMENTS(parts); i++)
         if (!sequence && keys_given(keys, parts[i]))
             keys_fault(keys, parts[i], "only supported if 'x' is sequence; remove it");
-    if (plot->at && !plan->axis_count) keys_fault(keys, "at", "this scenario has no [sweep]; remove it");
+    if (plot->at) plot_at_check(keys, plot->at, plan);
     if (sequence && plot->of) check_choice(keys, "of", plot->of, (const char *const *)plan->variants);
     if (sequence && plot->until >= 0 && plot->until <= plot->from)
         keys_conflict(keys, "from", keys, "until", "'until' must be later than 'from'");

@@ -117,8 +117,7 @@ for sentence in "Tree vs. GossipSub under loss.", "Trees (e.g. Scribe) lose.", "
 
 with open(scenario("[workload v] kind = publish"), "a", encoding="utf-8") as file:
     file.write("[plot p]\nx = time\ny = delivery_ratio[workload.w]\n")
-run("s.ini", "-j", 1)
-done = banyan("plot", "out")
+done = banyan("check", "s.ini")
 check(done.returncode != 0 and "remove x = time" in done.stderr and "--update" not in done.stderr,
       "no further run would record a single workload over time", done.stderr)
 

@@ -34,12 +34,15 @@ check("no receiver" in texts("summary"), "the summary says so", texts("summary")
 table = Path("out/plots/summary.table.md").read_text(encoding="utf-8")
 check("| no receiver |" in table, "the table for a paper has the reason too", table)
 
-plot(ALL_DOWN + "[nodes leaves]\nmembers = 1..2\n[plot calls]\ny = rpc_calls\n[plot fine]\ny = messages\n"
-     "[plot part]\nx = time\ny = messages[nodes.leaves]\n", 2, "a figure of a metric that no run has is an error")
-drawn = {path.stem for path in Path("out/plots").glob("*.svg")} & {"calls", "fine", "part"}
+plot(ALL_DOWN + "[plot calls]\ny = rpc_calls\n[plot fine]\ny = messages\n", 2,
+     "a figure of a metric that no run has is an error")
+drawn = {path.stem for path in Path("out/plots").glob("*.svg")} & {"calls", "fine"}
 check(drawn == {"fine"}, "the other figures are drawn", drawn)
 
 said = " ".join(banyan("plot", "out").stderr.split())
 check("[plot calls]" in said and "'rpc_calls'" in said, "the error names the section and the metric", said)
+
+write("part.ini", ALL_DOWN + "[nodes leaves]\nmembers = 1..2\n[plot part]\nx = time\ny = messages[nodes.leaves]\n")
+said = " ".join(banyan("check", "part.ini").stderr.split())
 check("or write messages" in said and "--update" not in said, "it advises no run for a series that none records", said)
 end()

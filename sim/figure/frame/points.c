@@ -111,7 +111,7 @@ static GArray *spots_of(LabelPlacer *placer, PlotSheet *sheet, const Grid *grid,
     return spots;
 }
 
-static void name_guides(LabelPlacer *placer, const Grid *grid, const FrameBox *box)
+static void add_guides(LabelPlacer *placer, const Grid *grid, const FrameBox *box)
 {
     for (guint i = 0; grid->guides && i < grid->guides->len; i++) {
         const FrameGuide *guide = &g_array_index(grid->guides, FrameGuide, i);
@@ -121,7 +121,10 @@ static void name_guides(LabelPlacer *placer, const Grid *grid, const FrameBox *b
         else
             placer_add_line(placer, box->left, y, box->left + box->width, y);
     }
+}
 
+static void name_guides(LabelPlacer *placer, const Grid *grid, const FrameBox *box)
+{
     for (guint i = 0; grid->named_points && grid->guides && i < grid->guides->len; i++) {
         const FrameGuide *guide = &g_array_index(grid->guides, FrameGuide, i);
         double y = y_of(grid, box, guide->at);
@@ -138,7 +141,7 @@ static void name_key(LabelPlacer *placer, const Grid *grid, GArray *spots)
     for (int with_leader = 0; with_leader <= 1; with_leader++)
         for (guint i = 0; i < spots->len; i++) {
             PlacedPoint *spot = placed_at(spots, i % 2 ? spots->len - 1 - i / 2 : i / 2);
-            if (!spot->point->is_value)
+            if (!spot->point->is_value || spot->named)
                 continue;
 
             g_autofree char *text = g_strconcat(grid->point_key, ": ", spot->text, NULL);
@@ -182,16 +185,13 @@ static void name_exits(LabelPlacer *placer, const Grid *grid, const FrameBox *bo
 /* Labels the points.  Returns false if a label has no room. */
 static bool name_spots(LabelPlacer *placer, const Grid *grid, GArray *spots)
 {
-    /* Points with a ring choose first.  Leader lines are the last resort. */
-    enum { RINGS, ALL, WITH_LEADERS };
-    for (int round = RINGS; round <= WITH_LEADERS; round++)
+    /* Leader lines are the last resort, and could be mistaken for the lines between points. */
+    for (int with_leader = 0; with_leader <= !grid->lines; with_leader++)
         for (guint i = 0; i < spots->len; i++) {
             PlacedPoint *spot = placed_at(spots, i);
-            if ((round == RINGS && !spot->point->ring) || (round == WITH_LEADERS && grid->lines && !spot->point->ring))
-                continue;
             if (!named_nearby(spot, spots))
-                spot->named = placer_label_point(placer, spot->x, spot->y, spot->text, spot->point->colour,
-                                                 round == WITH_LEADERS);
+                spot->named =
+                    placer_label_point(placer, spot->x, spot->y, spot->text, spot->point->colour, with_leader);
         }
 
     for (guint i = 0; i < spots->len; i++)
@@ -245,6 +245,13 @@ bool grid_fill_panel(PlotSheet *sheet, const Grid *grid, const GridPanel *panel,
     for (guint i = 0; i < spots->len; i++) {
         const PlacedPoint *spot = placed_at(spots, i);
         placer_add_mark(placer, spot->x, spot->y, spot->point->ring ? RING : MARK, spot->text);
+    }
+
+    add_guides(placer, grid, box);
+    for (guint i = 0; i < spots->len; i++) {
+        PlacedPoint *spot = placed_at(spots, i);
+        if (spot->point->ring) /* the best point chooses its place first */
+            spot->named = placer_label_point(placer, spot->x, spot->y, spot->text, spot->point->colour, true);
     }
 
     name_guides(placer, grid, box);

@@ -170,6 +170,9 @@ static void write_curve(CurveWriter *writer, guint c)
     if (chart->table)
         g_array_index(chart->table, GridRow, c + 1).look = look;
 
+    if (!has_points(chart, curve))
+        return;
+
     bool ends = writer->grid.column || (cell->panel + 1 == roles->titles->len && chart->kind != CURVES_TRADEOFF);
     ends &= !*roles->by || frame_width(cell->label) <= KEYED_NAME_SHARE * writer->sheet->width;
     FrameName name = { plot_curve_label(roles, cell), look, ends ? last : NAN, cell->panel };

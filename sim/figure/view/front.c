@@ -140,7 +140,7 @@ static double ceiling_of(const Front *front)
     }
 
     bool cut = front->points->len >= LEAST_POINTS && next > 0 && most > OUTLIER_RATIO * next && !greatest->is_on_front;
-    return cut && !front->ask->y_axis.range_key ? next : INFINITY;
+    return cut && !front->ask->y_axis.range_key && front->ask->y_axis.scale != AXIS_LOG ? next : INFINITY;
 }
 
 /* Returns `usual`, or less if the values are so close together that it would leave much of the axis empty. */

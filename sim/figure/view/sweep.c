@@ -200,6 +200,19 @@ static void add_points(PlotCurves *chart, int along, const PlotCell *best, bool 
     }
 }
 
+/* The x values of the points that the y axis shows; of all points if it shows none. */
+static Extent visible_extent(const PlotCurves *chart)
+{
+    Extent extent = EXTENT_EMPTY;
+    for (guint c = 0; c < chart->curves->len; c++) {
+        const PlotCurve *curve = chart->curves->pdata[c];
+        for (guint i = 0; i < curve->points->len; i++)
+            if (!axis_side(&chart->y, curve_at(curve, i)->value * chart->y.scale.factor))
+                extent_add(&extent, curve_at(curve, i)->x * chart->x.scale.factor);
+    }
+    return extent.least <= extent.most ? extent : curves_extent(chart, EXTENT_X, chart->x.scale.factor);
+}
+
 /* `best` gets a ring, and may be NULL.  With `with_keys`, labels name the swept key as well as its value. */
 static PlotSheet *draw_tradeoff(Samples *samples, const PlotAsk *ask, const PlotCell *best, bool with_keys)
 {
@@ -224,7 +237,7 @@ static PlotSheet *draw_tradeoff(Samples *samples, const PlotAsk *ask, const Plot
     chart.y = view_axis(samples, ask, chart.roles, curves_most(&chart), &ask->y_axis);
     PlotSheet *sheet = curves_of_metrics(&chart);
 
-    Extent extent = curves_extent(&chart, EXTENT_X, chart.x.scale.factor), marked = extent;
+    Extent extent = visible_extent(&chart), marked = extent;
     marks_add(chart.guides, samples, ask, ask->x, &chart.x, true);
     marks_extend(chart.guides, &chart.x, true, &marked);
     if (plain && chart.x.wish.scale == AXIS_LOG) /* whole decades would crowd the marks even more */
