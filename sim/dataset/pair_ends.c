@@ -114,7 +114,7 @@ bool pair_ends_leave_only_values(const Sheet *table, const guint ends[2])
         if (c != ends[0] && c != ends[1] && !title_rank_latency(table->titles[c]) &&
             !title_match(table->titles[c], "weight|cost|distance|length|loss|bandwidth|capacity"))
             return false;
-    return true;
+    return *table->titles[ends[1]] != '\0'; /* a row that groups the titles below it has gaps */
 }
 
 bool pair_ends_recur(const Sheet *table, guint first, const guint ends[2])

@@ -80,6 +80,7 @@ typedef struct {
     bool has_outage_dates;      /* the title of the column `day` says that the rows are outages */
     bool has_written_dates;     /* it or its partner has dates, so a number such as 45377 among them is a day */
     bool days;                  /* the numbers are the days of a spreadsheet */
+    bool may_be_days;           /* they can be such days or seconds */
     bool clock;                 /* some time that has been read was a time of day */
     double latest_hour;         /* of the numbers that have been read in the column `hour` */
 } TimeColumn;

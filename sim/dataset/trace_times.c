@@ -53,7 +53,7 @@ static void take_stated_unit(TimeColumn *times)
 
     times->unit = times->draft->unit ? times->draft->unit : unit_size_of(unit, UNIT_TIME);
     times->assumed = NULL;
-    times->days = false;
+    times->days = times->may_be_days = false;
 }
 
 static bool is_likely_day(double number)
@@ -82,10 +82,7 @@ static void guess_unit(TimeColumn *times, double first)
         times->assumed = "days";
         sheet_note(times->table, "the dates are read as the day numbers of a spreadsheet");
     } else if (may_be_day && first != floor(first) && !times->has_written_dates) {
-        sheet_note(times->table,
-                   "the times are read as seconds, so the first event is after %.0f hours; if they are the day "
-                   "numbers of a spreadsheet, add the word 'date' to the column's title",
-                   first / 3600);
+        times->may_be_days = true;
     }
 }
 
@@ -294,6 +291,12 @@ static bool read_number(const TimeColumn *times, guint row, SimTime *time)
         return sheet_fault(table, row, SIM_ERROR_SYNTAX, error,
                            "time '%s' is not a finite number or a date; write seconds, or a date such as "
                            "2024-03-25 12:00:00",
+                           cell);
+
+    if (times->may_be_days)
+        return sheet_fault(table, row, SIM_ERROR_SYNTAX, error,
+                           "'%s' can be seconds or the day number of a spreadsheet; for seconds, set 'unit = s'; for "
+                           "days, add the word 'date' to the column's title",
                            cell);
 
     double unit = *rest ? unit_size_of(rest, UNIT_TIME) : times->unit;

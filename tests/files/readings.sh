@@ -113,7 +113,7 @@ topology visits.txt; has 'status 2' 'visits.txt:1: .*node = COLUMN'
 write visits.csv node,start,end a,soon,10 a,20,30
 topology visits.csv; has 'status 2' "visits.csv:2: time 'soon'"
 write visits.csv node,start,end a,45316.25,45316.5
-topology visits.csv; has "add the word 'date'"
+topology visits.csv; has 'status 2' "visits.csv:2: .*add the word 'date'"
 write visits.csv 'node,start date,end' a,45316.25,45316.5
 topology visits.csv; has 'lasts 21600 s'
 write links.csv start,end,length a,b,5 b,c,7

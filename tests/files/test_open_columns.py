@@ -33,8 +33,9 @@ for what, content, use, question in [
     ("a day is no place", "day,probe,anchor,rtt\n1,a,b,5\n2,b,a,5\n", PAIR + "matrix(FILE, ms, rtt, value = rtt)",
      "from = COLUMN"),
     ("the number of a link is no node", "link,left,right\n7,0,1\n8,1,2\n", GRAPH + "FILE", "from = COLUMN"),
-    ("nor is that of an outage", "id,service,outage_start,outage_end\n1,a,0,10\n2,a,20,30\n", TRACE + "FILE",
-     "node = COLUMN"),
+    ("nor is a title below another", "Ends,,Values\nnear,far,delay\na,b,5\n", GRAPH + "FILE", "from = COLUMN"),
+    ("nor is the number of an outage", "id,service,outage_start,outage_end\n1,a,0,10\n2,a,20,30\n",
+     TRACE + "FILE", "node = COLUMN"),
     ("without a header, the columns have their order", "up,3,100\ndown,3,200\n", TRACE + "FILE", "t.csv:1"),
 ]:
     asks(what, content, use, question)
@@ -65,6 +66,9 @@ ROWS = "a,0,10,{}\na,90,100,{}\n"
 asks("an incident can have ended an uptime", "node,start,end,incident_id\n" + ROWS.format(1, 2), TRACE + "FILE",
      "uptimes or outages")
 asks("so can a crash", "node,start,end,type\n" + ROWS.format("crash", "leave"), TRACE + "FILE", "uptimes or outages")
+asks("a spreadsheet's days can be seconds", "node,outage_start,outage_end\na,45376.25,45376.5\n", TRACE + "FILE",
+     "unit = s")
+says(0, "lasts 45376.5 s", "and a unit decides", "check", scenario(TRACE + "t.csv; unit = s"))
 asks("the first link of a chain can look like its size", "3 2\n2 1\n1 0\n", GRAPH + "FILE", "format = csv", "t.txt")
 expect("and is then declared", GRAPH + "t.txt; format = csv", latency_max_ms=30)
 
@@ -88,5 +92,5 @@ for merged in "*d", "[*d, {rack: r9}]", "*l":
     write("t.yaml", "d: &d {rack: r1}\nl: &l [*d, {rack: r9}]\nnodes:\n"
           f"- {{name: a, <<: {merged}}}\n- {{<<: {merged}, name: b, rack: r2}}\n")
     shown = " ".join(text("topology", "t.yaml").split())
-    check("the first is a " in shown and "rack: r1, r2" in shown, f"own members come first, and win over {merged}", shown)
+    check("the first is a " in shown and "rack: r1, r2" in shown, f"own members precede {merged}", shown)
 end()

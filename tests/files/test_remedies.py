@@ -147,7 +147,7 @@ for content, first, advice, choice, seconds in [
     (VIEWS, "FILE", "use start and end", "start = start, duration = watch_minutes", 1800),
     (VIEWS, "table(FILE, end = watch_minutes)", "duration = watch_minutes", "start = start, duration = watch_minutes",
      1800),
-    ("who,what,at\na,join,0\nb,join,9\n", "FILE", "table(FILE, time = COLUMN)", "node = who, time = at, event = what", 9),
+    ("who,what,at\na,join,0\nb,join,9\n", "FILE", "time = COLUMN", "node = who, time = at, event = what", 9),
     ("node,start,end,state\na,0,1,up\na,1,2,down\nb,0,9,slow\n", "FILE", "event = none", "event = none", 9),
     ("time,node,type,start,end\n1,a,crash,0,5\n2,b,crash,1,9\n", "FILE", "start = start", "start = start", 9),
 ]:
