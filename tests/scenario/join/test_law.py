@@ -15,6 +15,9 @@ from files import COMMON, CRASHES, MESH, TREE, runs, save
 ROOT = Path(HERE, "../../..").resolve()
 SEED = int(os.environ.get("SEED", 0))
 
+# The window begins at the first failure of any file.
+OF_WINDOW = re.compile(r"(delivery_ratio_since|latency_since_p99_ms|window_start_s)(\[|$)")
+
 
 def study(*words):
     """Returns the runs of each variant, the missed goals and the notes; None if the files are refused."""
@@ -24,7 +27,8 @@ def study(*words):
     missed = re.findall(r"([^\s/]+\.ini:\d+: \[expect [^]]*\])", done.stderr.partition("banyan: ")[2])
     verdicts = json.loads(Path("out/summary.json").read_text("utf-8")).get("expectations", [])
     assert bool(missed) == any(not goal["holds"] for goal in verdicts), done.stderr
-    return list(runs("out").values()), set(missed), done.stderr
+    own = [[row for row in rows if not OF_WINDOW.match(row[3])] for rows in runs("out").values()]
+    return own, set(missed), done.stderr
 
 
 def replications(rows):
@@ -102,7 +106,8 @@ check(holds("a line break in an option", pair, ["--set=scenario.title=One\nTwo"]
 # ---- shipped scenarios
 def rename_section(rng, text):
     names = re.findall(r"^\[(?!variant|case|plot|expect|metric)\S+ ([a-z]+)", text, re.M)
-    names = [name for name in names if f".{name}" not in text.partition("\n[sweep]")[2]]     # the sweeps must be equal
+    shared = "".join(re.findall(r"^\[(?:sweep|case ).*\n(?:(?!\[).*\n)*", text, re.M))     # these must be equal
+    names = [name for name in names if f".{name}" not in shared]
     return re.sub(rf"(?<=[ .\[(]){rng.choice(names)}\b(?![-=]| =)", "renamed", text) if names else text
 
 
