@@ -131,23 +131,11 @@ static char *with_text_inputs(const char *files, sqlite3 *db, const Plan *plan)
     return g_strconcat(files, replaced, NULL);
 }
 
-static char *replaced_among(const char *now, sqlite3 *db, const Plan *plan)
+char *meta_replaced_files(sqlite3 *db, const Plan *plan, const char *inputs)
 {
-    g_autofree char *inputs = database_meta(db, "inputs");
-    g_autofree char *files = settings_replaced_files(inputs, now);
+    g_autofree char *stored = database_meta(db, "inputs");
+    g_autofree char *files = settings_replaced_files(stored, inputs);
     return with_text_inputs(files, db, plan);
-}
-
-char *meta_replaced_files(sqlite3 *db, const Plan *plan)
-{
-    return replaced_among(plan->inputs, db, plan);
-}
-
-char *meta_replaced_data(sqlite3 *db, const Plan *plan)
-{
-    g_autofree char *directory = g_path_get_dirname(plan->path);
-    g_autofree char *data = inputs_without_plugins(plan->inputs, directory);
-    return replaced_among(data, db, plan);
 }
 
 char *meta_changed_files(sqlite3 *db, const Plan *plan)
@@ -164,7 +152,7 @@ bool meta_has_hash(sqlite3 *db, const Plan *plan)
 
 bool meta_matches(sqlite3 *db, const Plan *plan)
 {
-    g_autofree char *replaced = meta_replaced_files(db, plan);
+    g_autofree char *replaced = meta_replaced_files(db, plan, plan->inputs);
     return !*replaced && meta_has_hash(db, plan);
 }
 

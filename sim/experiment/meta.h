@@ -23,9 +23,9 @@ bool meta_has_fingerprints(sqlite3 *db, const Plan *plan);
 /* False if a key is missing that the version of the results has written. */
 bool meta_is_complete(sqlite3 *db);
 
-/* Lists the stored input files whose content the plan has replaced (settings_replaced_files()).  Free the text. */
-char *meta_replaced_files(sqlite3 *db, const Plan *plan);
-char *meta_replaced_data(sqlite3 *db, const Plan *plan); /* the same without the code of plug-ins */
+/* Lists the stored input files whose content the plan has replaced (settings_replaced_files()).  Free the text.
+ * `inputs` has all or some lines of Plan.inputs. */
+char *meta_replaced_files(sqlite3 *db, const Plan *plan, const char *inputs);
 
 /* Also lists the plan's new input files (settings_changed_files()).  Free the text. */
 char *meta_changed_files(sqlite3 *db, const Plan *plan);

@@ -8,14 +8,8 @@
 #include "core/path.h"
 #include "registry/plugins.h"
 
-typedef struct {
-    GHashTable *files;                  /* maps the path of its file, and of each module, to its SHA-256 */
-    GPtrArray *kinds;                   /* of const Variant * */
-    bool has_metrics;                   /* every run computes these */
-} Plugin;
-
-static GArray *each_plugin;             /* of Plugin */
-static GHashTable *next_files;          /* Plugin.files of the one that is being loaded */
+static GHashTable *code_of_kinds;       /* maps each added kind to the checksums of its plug-in and that one's modules */
+static GHashTable *next_files;          /* like `plugins`, only for the one that is being loaded */
 static GHashTable *plugins;             /* maps the path of a file to its SHA-256 */
 static GHashTable *loaded;              /* set of the paths that file_read() has read */
 static GHashTable *named;               /* set of the paths that keys name */
@@ -149,44 +143,30 @@ void inputs_append_unread(char **inputs, const char *directory)
     *inputs = g_strconcat(before, *before ? "\n" : "", lines, NULL);
 }
 
-static bool provides(const Plugin *plugin, const Part *part)
+static void append_code(GString *sums, const Variant *kind)
 {
-    return g_ptr_array_find(plugin->kinds, part->variant, NULL);
-}
-
-static bool provides_any(const Plugin *plugin, const GPtrArray *parts)
-{
-    for (guint i = 0; i < parts->len; i++)
-        if (provides(plugin, parts->pdata[i]))
-            return true;
-    return false;
-}
-
-static bool is_used(const Plugin *plugin, const Scenario *scenario)
-{
-    return plugin->has_metrics || provides(plugin, &scenario->latency) || provides(plugin, &scenario->overlay) ||
-           provides(plugin, &scenario->mesh) || provides(plugin, &scenario->protocol) ||
-           provides_any(plugin, scenario->workloads) || provides_any(plugin, scenario->failures);
+    const char *code = code_of_kinds ? g_hash_table_lookup(code_of_kinds, kind) : NULL;
+    g_string_append(sums, code ? code : "");
 }
 
 char *inputs_plugin_checksums(const Scenario *scenario)
 {
-    g_autoptr(GHashTable) used = g_hash_table_new(g_str_hash, g_str_equal);
-    for (guint i = 0; each_plugin && i < each_plugin->len; i++) {
-        const Plugin *plugin = &g_array_index(each_plugin, Plugin, i);
-        if (!plugin->files || !is_used(plugin, scenario))
-            continue;
-
-        GHashTableIter iter;
-        g_hash_table_iter_init(&iter, plugin->files);
-        for (gpointer path, sum; g_hash_table_iter_next(&iter, &path, &sum);)
-            g_hash_table_insert(used, path, sum);
-    }
-    return lines_of(used, NULL, NULL);
+    GString *sums = g_string_new("");
+    const Part *const parts[] = { &scenario->latency, &scenario->overlay, &scenario->mesh, &scenario->protocol };
+    for (size_t i = 0; i < G_N_ELEMENTS(parts); i++)
+        append_code(sums, parts[i]->variant);
+    for (guint i = 0; i < scenario->workloads->len; i++)
+        append_code(sums, ((const Part *)scenario->workloads->pdata[i])->variant);
+    for (guint i = 0; i < scenario->failures->len; i++)
+        append_code(sums, ((const Part *)scenario->failures->pdata[i])->variant);
+    for (guint i = 0; metrics[i]; i++) /* every run computes all */
+        append_code(sums, &metrics[i]->variant);
+    return g_string_free(sums, FALSE);
 }
 
-char *inputs_without_plugins(const char *inputs, const char *directory)
+char *inputs_without_plugins(const char *inputs, const char *path)
 {
+    g_autofree char *directory = g_path_get_dirname(path);
     g_autofree char *of_plugins = lines_of(plugins, NULL, directory);
     g_auto(GStrv) unwanted = g_strsplit(of_plugins, "\n", -1);
     g_autofree char *ended = g_strconcat(inputs ? inputs : "", "\n", NULL);
@@ -214,29 +194,17 @@ static void add_code(const char *path)
     add_from_disk(&next_files, path);
 }
 
-static bool has_plugin(const Variant *kind)
-{
-    for (guint i = 0; i < each_plugin->len; i++)
-        if (g_ptr_array_find(g_array_index(each_plugin, Plugin, i).kinds, kind, NULL))
-            return true;
-    return false;
-}
-
 void inputs_add_plugin(const char *path)
 {
     add_code(path);
-    if (!each_plugin)
-        each_plugin = g_array_new(FALSE, FALSE, sizeof(Plugin));
+    g_autoptr(GHashTable) files = g_steal_pointer(&next_files);
+    if (!code_of_kinds)
+        code_of_kinds = g_hash_table_new(NULL, NULL);
 
-    Plugin plugin = { g_steal_pointer(&next_files), g_ptr_array_new(), false };
     for (const Category *category = categories; category->name; category++)
-        for (guint i = 0; category->variants[i]; i++) {
-            if (!registry_is_added(category->variants[i]) || has_plugin(category->variants[i]))
-                continue;
-            g_ptr_array_add(plugin.kinds, (gpointer)category->variants[i]);
-            plugin.has_metrics |= category == category_of("metric");
-        }
-    g_array_append_val(each_plugin, plugin);
+        for (const Variant *const *kind = category->variants; *kind; kind++)
+            if (registry_is_added(*kind) && !g_hash_table_contains(code_of_kinds, *kind))
+                g_hash_table_insert(code_of_kinds, (gpointer)*kind, lines_of(files, NULL, NULL));
 }
 
 void inputs_add_module(const char *path)

@@ -44,9 +44,8 @@ extern const char *const *inputs_plugins;
 /* Returns the whole paths of such a list of files, one in each line.  Free the result. */
 char *inputs_absolute_lines(const char *const *files);
 
-/* Returns the SHA-256 of each plug-in that the scenario uses, and of the files that these import, sorted.  Free the
- * result. */
+/* Returns the SHA-256 of each plug-in that the scenario uses, and of the files that these import.  Free it. */
 char *inputs_plugin_checksums(const Scenario *scenario);
 
-/* Returns the lines of inputs_end() without those that it has for plug-ins.  Free the result. */
-char *inputs_without_plugins(const char *inputs, const char *directory);
+/* Returns the lines of inputs_end() for the scenario at `path`, without those of plug-ins.  Free the result. */
+char *inputs_without_plugins(const char *inputs, const char *path);
