@@ -13,9 +13,10 @@
 
 QuestionOptions question_options;
 
-static bool begin(Experiment *experiment, char ***overrides, const char *const *formats, GError **error)
+bool question_begin(Experiment *experiment, char ***overrides, GError **error)
 {
     const QuestionOptions *given = &question_options;
+    const char *const formats[] = { "table", "json", given->offers_latex ? "latex" : NULL, "tex", NULL };
     *overrides = overrides_new(NULL, given->sets, given->seed, NULL);
     *experiment = (Experiment){ .overrides = (const char *const *)*overrides,
                                 .progress = isatty(STDERR_FILENO),
@@ -26,16 +27,6 @@ static bool begin(Experiment *experiment, char ***overrides, const char *const *
         return false;
     }
     return option_count("-j", given->jobs, 1, 4096, &experiment->workers, error) && plugins_load(error);
-}
-
-bool question_begin(Experiment *experiment, char ***overrides, GError **error)
-{
-    return begin(experiment, overrides, (const char *const[]){ "table", "json", NULL }, error);
-}
-
-bool question_begin_with_latex(Experiment *experiment, char ***overrides, GError **error)
-{
-    return begin(experiment, overrides, (const char *const[]){ "table", "json", "latex", "tex", NULL }, error);
 }
 
 /* Removes the warnings about a key of [scenario]. */

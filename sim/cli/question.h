@@ -8,6 +8,7 @@
 
 typedef struct {
     char **sets, *seed, *format, *jobs;
+    bool offers_latex; /* no option: the command has this format too */
 } QuestionOptions;
 extern QuestionOptions question_options;
 
@@ -19,7 +20,6 @@ extern QuestionOptions question_options;
 
 /* Checks the options, loads the plug-ins, and sets *experiment from them, without its plan.  Free *overrides. */
 bool question_begin(Experiment *experiment, char ***overrides, GError **error);
-bool question_begin_with_latex(Experiment *experiment, char ***overrides, GError **error); /* allows that format too */
 
 /* Reads the scenario into experiment->plan, and prints its notes and warnings.  `key` is NULL, or a key of [scenario]
  * that the command uses even where `run` warns that it has no effect.  Free the plan. */

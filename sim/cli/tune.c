@@ -69,10 +69,11 @@ static void print_latex(Document *document, const Plan *plan)
 static bool run(char **arguments, GError **error)
 {
     requested_by_option(&metric);
+    question_options.offers_latex = true;
     bool is_latex = print_style(&(PrintOrder){ .format = question_options.format }) == TABLE_LATEX;
     Experiment experiment;
     g_auto(GStrv) overrides = NULL;
-    if (!question_begin_with_latex(&experiment, &overrides, error))
+    if (!question_begin(&experiment, &overrides, error))
         return false;
 
     g_autoptr(Plan) plan = question_plan(&experiment, arguments[0], "replications-max", error);

@@ -3,17 +3,6 @@
 
 #include <math.h>
 
-typedef struct {
-    const char *part;
-    double harm;
-} RankedPart;
-
-static int by_harm(gconstpointer a, gconstpointer b)
-{
-    const RankedPart *x = a, *y = b;
-    return (x->harm < y->harm) - (x->harm > y->harm);
-}
-
 /* The worst value of a part in any row; a larger result is worse. */
 static double harm_of(const Samples *samples, const char *metric, const char *part)
 {
@@ -31,11 +20,17 @@ void parts_keep_worst(GPtrArray *parts, const Samples *samples, const char *metr
     if (parts->len <= most)
         return;
 
-    g_autoptr(GArray) ranked = g_array_new(FALSE, FALSE, sizeof(RankedPart));
+    g_autoptr(GArray) harms = g_array_new(FALSE, FALSE, sizeof(double));
     for (guint i = 0; i < parts->len; i++)
-        g_array_append_vals(ranked, &(RankedPart){ parts->pdata[i], harm_of(samples, metric, parts->pdata[i]) }, 1);
+        g_array_append_vals(harms, &(double){ harm_of(samples, metric, parts->pdata[i]) }, 1);
 
-    g_array_sort(ranked, by_harm);
-    for (guint i = most; i < ranked->len; i++)
-        g_ptr_array_remove(parts, (gpointer)g_array_index(ranked, RankedPart, i).part);
+    while (parts->len > most) {
+        guint best = 0;
+        for (guint i = 1; i < parts->len; i++)
+            if (g_array_index(harms, double, i) <= g_array_index(harms, double, best))
+                best = i;
+
+        g_ptr_array_remove_index(parts, best);
+        g_array_remove_index(harms, best);
+    }
 }

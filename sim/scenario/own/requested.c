@@ -10,11 +10,11 @@
 #include "core/suggest.h"
 #include "core/units.h"
 
-#define QUORUM_PATTERN "\\bquorum(_time)? *\\(([^()]*)\\)"
+#define QUORUM_PATTERN "\\bquorum(_time)? *\\([^()]*\\)"
 
 enum { PERCENT_DENOMINATOR = 1000000000 };
 
-static GHashTable *of_options; /* set of the names that the command line requests */
+static const char *of_options = ""; /* the metrics that the command line names, with commas */
 
 static const GRegex *request_pattern(void)
 {
@@ -52,9 +52,10 @@ static char *share_read(const char *text, Quorum *quorum)
                        NULL);
 }
 
-static const char *with_share(const char *before, const char *share, const char *after)
+/* The result is never freed. */
+static const char *joined(const char *first, const char *second, const char *third)
 {
-    g_autofree char *text = g_strconcat(before, share, after, NULL);
+    g_autofree char *text = g_strconcat(first, second, third, NULL);
     return g_intern_string(text);
 }
 
@@ -63,18 +64,18 @@ static void quorum_declare(Quorum *quorum, const char *share)
     static const MetricFact of_trials = { NULL, METRIC_OF_TRIALS };
     static const MetricText needs = { NULL, METRIC_NEEDS, NEEDS_REQUEST };
     quorum->reached = (MetricName){
-        with_share("quorum(", share, ")"),
+        joined("quorum(", share, ")"),
         "%",
-        with_share("publications with a quorum of ", share, ""),
+        joined("publications with a quorum of ", share, ""),
         BETTER_HIGHER,
         0,
         "share of the publications that reach this share of all members, such as 51 % or 2/3; the source and members "
         "that are down count; by weight if there are weights"
     };
     quorum->time = (MetricName){
-        with_share("quorum_time(", share, ")"),
+        joined("quorum_time(", share, ")"),
         "ms",
-        with_share("time to a quorum of ", share, ""),
+        joined("time to a quorum of ", share, ""),
         BETTER_LOWER,
         0,
         "mean time until a publication has reached this quorum; counts only publications that get that far"
@@ -88,12 +89,13 @@ static void quorum_declare(Quorum *quorum, const char *share)
     declared_add(DECLARED_METRIC_TEXT, &quorum->time, &needs);
 }
 
-/* Takes any spelling of the share. */
-static const Quorum *quorum_of(const char *text)
+const Quorum *quorum_find(const char *call)
 {
-    static GHashTable *known; /* by the usual spelling */
+    static GHashTable *known; /* by the usual spelling of the share */
+    const char *open = g_str_has_prefix(call, "quorum") && g_str_has_suffix(call, ")") ? strchr(call, '(') : NULL;
+    g_autofree char *argument = open ? g_strndup(open + 1, strlen(open) - 2) : NULL;
     Quorum read;
-    g_autofree char *share = share_read(text, &read);
+    g_autofree char *share = argument ? share_read(argument, &read) : NULL;
     if (!share)
         return NULL;
     if (!known)
@@ -108,43 +110,23 @@ static const Quorum *quorum_of(const char *text)
     return quorum;
 }
 
-static bool is_quorum_call(const char *name)
+static const MetricName *metric_of_call(const char *call)
 {
-    return g_str_has_prefix(name, "quorum(") || g_str_has_prefix(name, "quorum_time(");
-}
-
-const Quorum *quorum_find(const char *name)
-{
-    if (!is_quorum_call(name))
-        return NULL;
-
-    const char *argument = strchr(name, '(') + 1;
-    g_autofree char *share = g_strndup(argument, strcspn(argument, ")"));
-    const Quorum *quorum = quorum_of(share);
-    return quorum && (g_str_equal(name, quorum->reached.name) || g_str_equal(name, quorum->time.name)) ? quorum : NULL;
+    const Quorum *quorum = quorum_find(call);
+    return !quorum ? NULL : g_str_has_prefix(call, "quorum_time") ? &quorum->time : &quorum->reached;
 }
 
 const MetricName *quorum_metric_find(const char *name)
 {
-    const Quorum *quorum = quorum_find(name);
-    return !quorum ? NULL : g_str_equal(name, quorum->time.name) ? &quorum->time : &quorum->reached;
-}
-
-/* Returns NULL if the match is no valid quorum. */
-static const Quorum *quorum_matched(const GMatchInfo *match)
-{
-    g_autofree char *share = g_match_info_fetch(match, 2);
-    return share ? quorum_of(share) : NULL;
+    const MetricName *metric = metric_of_call(name);
+    return metric && g_str_equal(name, metric->name) ? metric : NULL;
 }
 
 static gboolean respell_match(const GMatchInfo *match, GString *out, gpointer unused)
 {
     g_autofree char *written = g_match_info_fetch(match, 0);
-    const Quorum *quorum = quorum_matched(match);
-    const char *usual = !quorum                                    ? written
-                        : g_str_has_prefix(written, "quorum_time") ? quorum->time.name
-                                                                   : quorum->reached.name;
-    g_string_append(out, usual);
+    const MetricName *metric = metric_of_call(written);
+    g_string_append(out, metric ? metric->name : written);
     return FALSE;
 }
 
@@ -155,16 +137,15 @@ char *quorums_respell(const char *text)
 
 char *quorum_hint(const char *word)
 {
-    if (!is_quorum_call(word) && !g_str_equal(word, "quorum") && !g_str_equal(word, "quorum_time"))
+    g_autofree char *function = g_strndup(word, strcspn(word, "("));
+    if (!g_str_equal(function, "quorum") && !g_str_equal(function, "quorum_time"))
         return NULL;
     if (strchr(word, '['))
         return g_strdup("; a quorum is a share of all members, so remove the part in brackets");
-
-    g_autofree char *usual = quorums_respell(word);
-    if (quorum_find(word))
+    if (quorum_metric_find(word))
         return g_strdup("; it needs " NEEDS_REQUEST);
-    if (quorum_find(usual))
-        return suggest_name(usual);
+    if (metric_of_call(word))
+        return suggest_name(metric_of_call(word)->name);
     return g_strdup("; write a share above 0 and up to 100 %, as in quorum(67 %) or quorum_time(2/3)");
 }
 
@@ -178,8 +159,8 @@ static void requests_add(GHashTable *names, const char *text)
         g_autofree char *written = g_match_info_fetch(match, 0);
         if (g_str_equal(written, UPLOAD_PEAK))
             g_hash_table_add(names, UPLOAD_PEAK);
-        else if (quorum_matched(match))
-            g_hash_table_add(names, (gpointer)quorum_matched(match)->reached.name);
+        else if (quorum_find(written))
+            g_hash_table_add(names, (gpointer)quorum_find(written)->reached.name);
     }
 }
 
@@ -187,12 +168,10 @@ void requested_by_option(char **option)
 {
     if (!*option)
         return;
-    if (!of_options)
-        of_options = g_hash_table_new(g_str_hash, g_str_equal);
 
     g_autofree char *typed = *option;
     *option = quorums_respell(typed);
-    requests_add(of_options, *option);
+    of_options = joined(of_options, ",", *option);
 }
 
 static void requests_of_sections(GHashTable *names, const Ini *ini)
@@ -209,10 +188,7 @@ const char *requested_metrics(const Layers *layers)
     g_autoptr(GHashTable) names = g_hash_table_new(g_str_hash, g_str_equal);
     requests_of_sections(names, layers->file);
     requests_of_sections(names, layers->sets);
-
-    g_autoptr(GList) options = of_options ? g_hash_table_get_keys(of_options) : NULL;
-    for (const GList *name = options; name; name = name->next)
-        g_hash_table_add(names, name->data);
+    requests_add(names, of_options);
 
     guint count;
     g_autofree char **sorted = (char **)g_hash_table_get_keys_as_array(names, &count);

@@ -11,9 +11,9 @@ typedef struct {
     MetricName reached, time;        /* quorum() and quorum_time() */
 } Quorum;
 
-/* Returns the quorum of either metric, if the name has its usual spelling; else NULL.  It is never freed. */
-const Quorum *quorum_find(const char *name);
-const MetricName *quorum_metric_find(const char *name);
+/* Returns the quorum of either metric, in any spelling; NULL for other names.  It is never freed. */
+const Quorum *quorum_find(const char *call);
+const MetricName *quorum_metric_find(const char *name); /* needs the usual spelling */
 
 /* Returns the remedy for a misspelt quorum; NULL for other words.  Free it. */
 char *quorum_hint(const char *word);
