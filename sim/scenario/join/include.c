@@ -34,6 +34,8 @@ typedef struct {
     GPtrArray *files; /* of SourceFile; the scenario is the first */
     GArray *lines;    /* of SourceLine.  In `merged`, the line of a section or entry is an index in this array */
     Ini *merged;
+    GPtrArray *text; /* the lines (char *) that are written */
+    LineMap *map;    /* their origins */
 } Inclusion;
 
 static void source_file_free(gpointer data)
@@ -49,6 +51,8 @@ static void source_file_free(gpointer data)
 
 static void inclusion_clear(Inclusion *inclusion)
 {
+    line_map_unref(inclusion->map);
+    g_ptr_array_unref(inclusion->text);
     ini_free(inclusion->merged);
     g_array_unref(inclusion->lines);
     g_ptr_array_unref(inclusion->files);
@@ -193,82 +197,67 @@ static int first_title_line(const SourceFile *file)
     return ((const Section *)file->ini->sections->pdata[0])->line;
 }
 
-/* Appends a line with the comment above it.  The opening comment of a file is not that of its first section. */
-static void add_commented(GArray *text, const Inclusion *inclusion, int index)
+static void write_lines(Inclusion *inclusion, const SourceFile *file, int first, int last)
+{
+    for (int number = first; number <= last; number++) {
+        g_ptr_array_add(inclusion->text, g_strdup(file->lines[number - 1]));
+        line_map_add(inclusion->map, (int)inclusion->text->len, NULL,
+                     (LineOrigin){ .line = number, .path = file->path });
+    }
+}
+
+/* Writes a line with the comment above it.  The opening comment of a file is not that of its first section. */
+static void write_commented(Inclusion *inclusion, int index)
 {
     SourceLine line = g_array_index(inclusion->lines, SourceLine, index);
     int first =
         line.number == first_title_line(line.file) ? line.number : ini_comment_start(line.file->lines, line.number);
-    for (; first <= line.number; first++)
-        g_array_append_vals(text, &(SourceLine){ line.file, first }, 1);
+    write_lines(inclusion, line.file, first, line.number);
 }
 
-/* Returns the lines (SourceLine) of the whole text.  An empty line has no file. */
-static GArray *arrange_lines(const Inclusion *inclusion)
+/* Changes the relative paths of a file to start at `directory`.  Only the whole text shows which keys take paths,
+ * because another file can choose their kind. */
+static void move_paths(const Inclusion *inclusion, const SourceFile *file, const char *text, const char *directory)
 {
-    const SourceFile *scenario = inclusion->files->pdata[0];
-    GArray *text = g_array_new(FALSE, FALSE, sizeof(SourceLine));
-    for (int number = 1; number < first_title_line(scenario); number++)
-        g_array_append_vals(text, &(SourceLine){ scenario, number }, 1);
-
-    for (guint i = 0; i < inclusion->merged->sections->len; i++) {
-        const Section *section = inclusion->merged->sections->pdata[i];
-        if (i)
-            g_array_append_vals(text, &(SourceLine){ 0 }, 1);
-
-        add_commented(text, inclusion, section->line);
-        for (guint k = 0; k < section->entries->len; k++)
-            add_commented(text, inclusion, entry_at(section, k)->line);
-    }
-    return text;
+    g_auto(GStrv) moved =
+        g_str_equal(file->directory, directory) ? NULL : join_moved_lines(text, file->directory, directory);
+    for (int i = 0; moved && moved[i]; i++)
+        if (g_str_equal(line_map_find(inclusion->map, i + 1, NULL, NULL).path, file->path)) {
+            g_free(inclusion->text->pdata[i]);
+            inclusion->text->pdata[i] = g_strdup(moved[i]);
+        }
 }
 
 /* Returns the text, with relative paths that start at the scenario.  Free it. */
-static char *write_lines(const Inclusion *inclusion, const GArray *arranged)
+static char *write_text(Inclusion *inclusion, const SourceFile *scenario)
 {
-    g_auto(GStrv) lines = g_new0(char *, arranged->len + 2);
-    for (guint i = 0; i < arranged->len; i++) {
-        SourceLine line = g_array_index(arranged, SourceLine, i);
-        lines[i] = g_strdup(line.file ? line.file->lines[line.number - 1] : "");
+    line_map_add_variant(inclusion->map, scenario->path);
+    write_lines(inclusion, scenario, 1, first_title_line(scenario) - 1);
+    for (guint i = 0; i < inclusion->merged->sections->len; i++) {
+        const Section *section = inclusion->merged->sections->pdata[i];
+        write_commented(inclusion, section->line);
+        for (guint k = 0; k < section->entries->len; k++)
+            write_commented(inclusion, entry_at(section, k)->line);
+        g_ptr_array_add(inclusion->text, g_strdup(""));
     }
-    lines[arranged->len] = g_strdup("");
+    g_ptr_array_add(inclusion->text, NULL);
 
-    /* Only the whole text shows which keys take paths, because another file can choose their kind. */
-    g_autofree char *text = g_strjoinv("\n", lines);
-    const char *directory = ((const SourceFile *)inclusion->files->pdata[0])->directory;
-    for (guint f = 1; f < inclusion->files->len; f++) {
-        const SourceFile *file = inclusion->files->pdata[f];
-        g_auto(GStrv) moved =
-            g_str_equal(file->directory, directory) ? NULL : join_moved_lines(text, file->directory, directory);
-        for (guint i = 0; moved && i < arranged->len; i++)
-            if (g_array_index(arranged, SourceLine, i).file == file) {
-                g_free(lines[i]);
-                lines[i] = g_strdup(moved[i]);
-            }
-    }
-    return g_strjoinv("\n", lines);
+    g_autofree char *text = g_strjoinv("\n", (char **)inclusion->text->pdata);
+    for (guint i = 1; i < inclusion->files->len; i++)
+        move_paths(inclusion, inclusion->files->pdata[i], text, scenario->directory);
+    return g_strjoinv("\n", (char **)inclusion->text->pdata);
 }
 
-static LineMap *map_lines(const char *path, const GArray *arranged)
-{
-    LineMap *map = line_map_new();
-    line_map_add_variant(map, path);
-    for (guint i = 0; i < arranged->len; i++) {
-        SourceLine line = g_array_index(arranged, SourceLine, i);
-        if (line.file)
-            line_map_add(map, (int)i + 1, NULL, (LineOrigin){ .line = line.number, .path = line.file->path });
-    }
-    return map;
-}
-
-bool include_read(const char *path, const char *from, char **bytes, gsize *length, LineMap **map, GError **error)
+bool include_read(const char *path, const char *variable, char **bytes, gsize *length, LineMap **map, GError **error)
 {
     *map = NULL;
-    if (!file_read(from, bytes, length, error))
+    const char *from = g_getenv(variable);
+    if (!file_read(from && *from ? from : path, bytes, length, error))
         return false;
 
     g_auto(Inclusion) inclusion = { g_ptr_array_new_with_free_func(source_file_free),
-                                    g_array_new(FALSE, FALSE, sizeof(SourceLine)), ini_new() };
+                                    g_array_new(FALSE, FALSE, sizeof(SourceLine)), ini_new(),
+                                    g_ptr_array_new_with_free_func(g_free), line_map_new() };
     SourceFile *scenario = file_parse(&inclusion, path, *bytes, *length);
     if (!include_of(scenario))
         return true;
@@ -282,9 +271,8 @@ bool include_read(const char *path, const char *from, char **bytes, gsize *lengt
     if (!has_no_errors(&inclusion, error))
         return false;
 
-    g_autoptr(GArray) arranged = arrange_lines(&inclusion);
-    *bytes = write_lines(&inclusion, arranged);
+    *bytes = write_text(&inclusion, scenario);
     *length = strlen(*bytes);
-    *map = map_lines(path, arranged);
+    *map = line_map_ref(inclusion.map);
     return true;
 }

@@ -12,14 +12,6 @@
 
 /* ---- reading ---- */
 
-/* Like plan_file_read(): banyan.run() in Python passes the text of each file in a variable with its number. */
-static const char *source_of(const char *path, guint number)
-{
-    g_autofree char *variable = g_strdup_printf("BANYAN_SCENARIO_FROM_%u", number);
-    const char *from = g_getenv(variable);
-    return from && *from ? from : path;
-}
-
 /* Checks the titles, keys and kinds.  The values are checked in the joined text. */
 static bool file_parse(JoinFile *file, guint number, const char *const *overrides, GError **error)
 {
@@ -29,18 +21,16 @@ static bool file_parse(JoinFile *file, guint number, const char *const *override
     g_autofree char *bytes = NULL;
     gsize length;
     g_autoptr(LineMap) map = NULL;
-    if (!include_read(file->path, source_of(file->path, number), &bytes, &length, &map, error))
+    g_autofree char *variable = g_strdup_printf(SCENARIO_FROM "_%u", number);
+    if (!include_read(file->path, variable, &bytes, &length, &map, error))
         return false;
 
     file->errors = faults_new_mapped(file->path, map);
     file->notes = faults_new_mapped(file->path, map);
     g_autofree char *text = ini_text(bytes, length, file->errors);
     Ini *ini = text ? ini_parse(text, strlen(text), file->errors) : NULL;
-    if (!ini) {
-        g_autofree char *problem = faults_text(file->errors);
-        error_set(error, SIM_ERROR_SCENARIO, "%s", problem);
-        return false;
-    }
+    if (!ini)
+        return true; /* has_no_errors() reports why */
 
     correct_file(ini, file->errors);
     file->lines = ini_lines(text);

@@ -103,6 +103,7 @@ bool join_is_path_of_plugin(PathMove move, const Param *param, const char *text)
 void join_write_title(Join *join, const char *title, const char *comment);
 void join_write_key(Join *join, const char *key, const char *value);
 void join_mark(Join *join, guint variant, const Section *section, const Entry *entry);
+void join_mark_all(Join *join, const Section *section, const char *key); /* in all variants; NULL: the title */
 
 /* Appends a line that stands for no line of a file. */
 void join_write_line(Join *join, const char *line);

@@ -102,15 +102,6 @@ static void find_shared_keys(Join *join, bool kinds)
 
 /* ---- writing ---- */
 
-/* `key` is NULL for the title. */
-static void mark_in_all_variants(Join *join, const Section *shared, const char *key)
-{
-    for (guint v = 0; v < join->variant_count; v++) {
-        const Section *section = section_in(&join->variants[v], shared);
-        join_mark(join, v, section, key ? section_entry(section, key) : NULL);
-    }
-}
-
 static void write_shared_keys(Join *join, const Section *shared)
 {
     const JoinVariant *first = &join->variants[0];
@@ -118,7 +109,7 @@ static void write_shared_keys(Join *join, const Section *shared)
         const Entry *entry = entry_at(shared, i);
         g_autofree char *value = join_typed_value(join, first->file, section_in(first, shared), entry);
         join_write_key(join, entry->key, value);
-        mark_in_all_variants(join, shared, entry->key);
+        join_mark_all(join, shared, entry->key);
     }
 }
 
@@ -138,7 +129,7 @@ void join_write_shared(Join *join)
             continue;
 
         join_write_title(join, shared->title, "");
-        mark_in_all_variants(join, shared, NULL);
+        join_mark_all(join, shared, NULL);
         write_shared_keys(join, shared);
     }
 }

@@ -1,7 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Appends lines to the joined text, and records where they come from. */
-#include <string.h>
-
 #include "core/param_text.h"
 #include "scenario/join/join_private.h"
 
@@ -40,6 +38,17 @@ void join_mark(Join *join, guint variant, const Section *section, const Entry *e
     }
 
     line_map_add(join->map, join->line, join->section, origin);
+}
+
+void join_mark_all(Join *join, const Section *section, const char *key)
+{
+    for (guint v = 0; v < join->variant_count; v++) {
+        const Ini *owner =
+            section->type->affects_runs ? join->variants[v].setting : join->variants[v].file->layers->file;
+        const Section *own = ini_section(owner, section->type, section->name);
+        if (own)
+            join_mark(join, v, own, key ? section_entry(own, key) : NULL);
+    }
 }
 
 char *join_quoted(const char *key, const char *value)
