@@ -28,6 +28,16 @@ void edges_clear(Edges *edges)
     *edges = (Edges){ 0 };
 }
 
+void edges_add_graph(Edges *edges, const Graph *graph, const NodeId *number)
+{
+    for (NodeId v = 0; v < graph->nodes; v++)
+        for (uint32_t i = graph->first[v]; i < graph->first[v + 1]; i++) {
+            NodeId to = graph->links[i].to, a = number ? number[v] : v, b = number ? number[to] : to;
+            if (to < v && a != NODE_NONE && b != NODE_NONE)
+                edges_add(edges, a, b);
+        }
+}
+
 Graph *edges_graph(Edges *edges, uint32_t nodes)
 {
     Graph *graph = graph_new(nodes, edges->a, edges->b, edges->count);

@@ -20,5 +20,8 @@ static inline void edges_add(Edges *edges, NodeId a, NodeId b)
     edges->b[edges->count++] = b;
 }
 
+/* Adds the edges of a graph, whose node v becomes number[v], or is left out if that is NODE_NONE.  NULL: it stays v. */
+void edges_add_graph(Edges *edges, const Graph *graph, const NodeId *number);
+
 /* Builds the graph of these edges with graph_new() and empties the list. */
 Graph *edges_graph(Edges *edges, uint32_t nodes);

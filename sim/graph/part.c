@@ -8,10 +8,7 @@
 static Graph *graph_part(const Graph *graph, const NodeId *number, uint32_t nodes, GArray *places)
 {
     Edges edges = { 0 };
-    for (NodeId v = 0; v < graph->nodes; v++)
-        for (uint32_t i = graph->first[v]; number[v] != NODE_NONE && i < graph->first[v + 1]; i++)
-            if (graph->links[i].to > v && number[graph->links[i].to] != NODE_NONE)
-                edges_add(&edges, number[v], number[graph->links[i].to]);
+    edges_add_graph(&edges, graph, number);
     Graph *part = edges_graph(&edges, nodes);
     g_array_set_size(places, part->first[nodes]);
     for (NodeId v = 0; v < graph->nodes; v++)

@@ -7,7 +7,7 @@
 #include "core/ties.h"
 #include "graph/edges.h"
 #include "graph/heap.h"
-#include "overlay/overlay.h"
+#include "overlay/built_in.h"
 
 /* Latencies need not be a metric, so the search measures all pairs. */
 #define NEAREST_NODES_MAX 20000
@@ -136,11 +136,6 @@ static Topology *build_by_latency(const void *data, const OverlayScope *scope, L
         pick_random(&builder, node);
     }
     return topology_new(scope->nodes, edges_graph(&builder.edges, scope->nodes));
-}
-
-static SimTime equal_latency(const void *network, NodeId from, NodeId to)
-{
-    return 0;
 }
 
 static Topology *build(const void *config, const OverlayScope *scope, GError **error)

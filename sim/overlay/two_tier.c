@@ -76,16 +76,6 @@ static void fits(const void *data, uint32_t nodes, const Keys *keys)
         overlay_fits_links(keys, "core uplinks nodes", link_count(config, nodes));
 }
 
-static void core_link(const Config *config, const NodeId *core, uint32_t count, Random *random, Edges *edges)
-{
-    g_autoptr(Graph) graph =
-        has_random_core(config) ? random_regular_graph(count, config->core_degree, random) : graph_new_complete(count);
-    for (NodeId v = 0; v < count; v++)
-        for (uint32_t i = graph->first[v]; i < graph->first[v + 1]; i++)
-            if (graph->links[i].to > v)
-                edges_add(edges, core[v], core[graph->links[i].to]);
-}
-
 /* Returns NULL if the core is too small.  fits() cannot tell that for a set whose size differs between runs. */
 static Topology *build_by_latency(const void *data, const OverlayScope *scope, HubLatency *latency, const void *network)
 {
@@ -97,9 +87,11 @@ static Topology *build_by_latency(const void *data, const OverlayScope *scope, H
         return NULL;
 
     Edges edges = { 0 };
-    core_link(config, core, count, &random, &edges);
+    g_autoptr(Graph) of_core =
+        has_random_core(config) ? random_regular_graph(count, config->core_degree, &random) : graph_new_complete(count);
+    edges_add_graph(&edges, of_core, core);
 
-    g_autoptr(Hubs) hubs = hubs_new(core, count, latency, network);
+    g_autofree uint32_t *clients = g_new0(uint32_t, count);
     g_autofree uint32_t *chosen = g_new(uint32_t, config->uplinks);
     uint32_t passed = 0; /* the core nodes below `node` */
     for (NodeId node = 0; node < scope->nodes; node++) {
@@ -109,18 +101,13 @@ static Topology *build_by_latency(const void *data, const OverlayScope *scope, H
         }
 
         if (config->attach == ATTACH_NEAREST)
-            hubs_assign(hubs, node, config->uplinks, chosen);
+            hubs_assign(&(Hubs){ core, clients, count, latency, network }, node, config->uplinks, chosen);
         else
             random_sample(&random, count, config->uplinks, chosen);
         for (uint32_t i = 0; i < config->uplinks; i++)
             edges_add(&edges, node, core[chosen[i]]);
     }
     return topology_new(scope->nodes, edges_graph(&edges, scope->nodes));
-}
-
-static SimTime equal_latency(const void *network, NodeId from, NodeId to)
-{
-    return 0;
 }
 
 static Topology *build(const void *config, const OverlayScope *scope, GError **error)

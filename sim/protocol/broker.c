@@ -40,11 +40,6 @@ static void check(void *data, const Keys *keys)
     tree_check(&config->tree, keys);
 }
 
-static double copies(const void *config, const RunSize *run)
-{
-    return 1;
-}
-
 static double idle(const void *data, const RunSize *run)
 {
     const Config *config = data;
@@ -72,13 +67,13 @@ const Protocol protocol_broker = {
         .params = params, .config_size = sizeof(Config), .check = check,
     },
     .state_size = sizeof(BrokerState), .shared_size = sizeof(BrokerShared), .fixed_overlay = true, .detects = true,
-    .counters = tree_counters, .copies = copies, .idle = idle, .heap = heap,
+    .counters = tree_counters, .copies = tree_copies, .idle = idle, .heap = heap,
     .prepare = brokers_prepare, .release = brokers_release, .start = brokers_start, .stop = brokers_stop,
     .publish = brokers_publish, .receive = brokers_receive, .timer = brokers_timer,
-    .neighbor_down = brokers_connection_broken,
+    .neighbor_down = tree_connection_broken,
 };
 
-KEY_FACTS(params, { "brokers", KEY_SELECTS_CORE, NULL }, { "brokers", KEY_HEADING, "number of brokers" },
+KEY_FACTS(params, { "brokers", KEY_SELECTS_CORE, NULL }, { "brokers", KEY_HEADING, "broker nodes" },
           { "retain", KEY_RECOVERS, "10 min" }, { "retain", KEY_CATCHES_UP, "10 min" }, { "retain", KEY_STORES, NULL },
           { "retain", KEY_CAPACITY, "24 h" }, { "retain", KEY_TRY, "10 min" }, { "retain", KEY_HEADING, "retention" },
           { "heartbeat retry", KEY_WAIT, NULL }, { "heartbeat", KEY_PERIOD, NULL },

@@ -156,16 +156,14 @@ uint64_t *sites_listed_sets(const Scenario *scenario)
     const NodeSets *sets = scenario->sets;
     g_autofree uint64_t *sets_of = g_new0(uint64_t, scenario->nodes);
     for (uint32_t set = 0; set < sets->count; set++) {
-        const Nodes *members = &sets->list[set].members;
         if (!shapes_sites(scenario, set) && !sets_site_bandwidth(sets, set))
             continue;
-        if (members->kind != NODES_LISTED && members->kind != NODES_ALL)
-            return NULL;
 
-        uint32_t count;
-        g_autofree NodeId *list = nodes_resolve(members, scenario->nodes, NULL, 0, NULL, &count);
-        for (uint32_t i = 0; i < count; i++)
-            sets_of[list[i]] |= UINT64_C(1) << set;
+        g_autoptr(GArray) members = nodes_fixed(scenario, &sets->list[set].members);
+        if (!members)
+            return NULL;
+        for (guint i = 0; i < members->len; i++)
+            sets_of[g_array_index(members, NodeId, i)] |= UINT64_C(1) << set;
     }
 
     for (NodeId v = 0; v < scenario->nodes; v++)
@@ -185,10 +183,8 @@ static void check_random_sets(const Scenario *scenario, const Keys *keys)
             continue;
 
         const NodeSet *set = &scenario->sets->list[layout->sets[site]];
-        NodesKind kind = set->members.kind;
         sections += set->size > 0;
-        if (set->size && !set->heaviest && !set->tier &&
-            (kind == NODES_SHARE || kind == NODES_COUNT || kind == NODES_RANDOM))
+        if (set->size && !set->tier && node_set_is_drawn(set))
             drawn = set->name;
     }
 

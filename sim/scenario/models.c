@@ -97,7 +97,7 @@ uint32_t model_count_nodes(const ModelCheck *check, const Nodes *set, uint32_t u
     if (named)
         set = &named->members;
 
-    uint32_t size = node_set_size(&(NodeSet){ .members = *set }, check->scenario->nodes);
+    uint32_t size = nodes_count(set, check->scenario->nodes);
     return size == SET_SIZE_UNKNOWN ? unknown : size;
 }
 

@@ -12,13 +12,8 @@ static uint32_t count_of(const Part *overlay, const Param *key)
 
 const Param *several_parents_key(const Part *overlay)
 {
-    if (!overlay->config)
-        return NULL;
-
-    for (const Param *key = overlay->variant->params; key && key->type; key++)
-        if (key_is(key, KEY_PARENTS) && count_of(overlay, key) > 1)
-            return key;
-    return NULL;
+    const Param *key = overlay->config ? kind_key_with(overlay->variant, KEY_PARENTS) : NULL;
+    return key && count_of(overlay, key) > 1 ? key : NULL;
 }
 
 uint32_t scenario_parents(const Scenario *scenario)

@@ -158,6 +158,9 @@ says(0, "have not measured quorum(70 %)", "a share on the command line repeats t
 equal(metrics(rows)["quorum_time(70 %)"], 20, "the seventh node of the chain is two sites away")
 check("reused" not in banyan("run", "small.ini", "-o", "out", "-j", 1).stderr, "runs that have measured more are kept")
 
+equal(metrics(run("small.ini", "-j", 1, "--set", "scenario.answer=quorum_time(40%)"))["quorum_time(40 %)"], 10,
+      "--set takes any spelling of a share")
+
 # The last site is down for two publications, and a flood sends none of them again.
 found = metrics(run(write("back.ini", SMALL + "[failure f]\nkind = crash\nnodes = nodes(at-2)\n"
                           "at = 2500 ms\nrecover-after = 2 s\n"), "-j", 1))
@@ -169,6 +172,13 @@ rows = run("small.ini", "-j", 1, "--set", "network.latency=matrix(rtt.csv, unit 
            "--set", "network.sites=places", "--set", "record.deliveries=first")
 equal(rows("SELECT nodes, node FROM membership WHERE run = 1 ORDER BY 2"),
       rows("SELECT 'at-' || site, node FROM site WHERE run = 1 ORDER BY 2"), "sites that are places")
+
+write("hosts.csv", "name,region\n" + "".join(f"h{node},{'eu' if node % 3 else 'us'}\n" for node in range(10)))
+rows = run("small.ini", "-j", 1, "--set", "network.latency=matrix(rtt.csv, unit = ms, direction = rtt)",
+           "--set", "network.sites=places", "--set", "overlay.node-table=hosts.csv",
+           "--set", "network.placement=column(region)")
+equal(rows("SELECT nodes, group_concat(node) FROM membership WHERE run = 1 GROUP BY 1"),
+      [("at-eu", "1,2,4,5,7,8"), ("at-us", "0,3,6,9")], "also if the nodes name them")
 
 said = " ".join(text("run", "small.ini", "-o", "long", "-j", 1, "--set", "overlay.nodes=30",
                      "--set", "network.sites=30").split())

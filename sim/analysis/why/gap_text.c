@@ -64,19 +64,11 @@ static void add_row(Table *rows, const GArray *columns, GapCause cause)
     }
 }
 
-const Param *why_protocol_key(const Scenario *scenario, KeyFactKind fact)
-{
-    for (const Param *param = scenario->protocol.variant->params; param && param->type; param++)
-        if (key_is(param, fact))
-            return param;
-    return NULL;
-}
-
 /* Returns what the protocol has to do with the open gaps, as a sentence without its start; NULL if that is not known. */
 static char *limit_of_protocol(const Scenario *scenario, const GapCounts *gaps)
 {
     if (protocol_has_trait(scenario, TRAIT_CATCHES_UP)) {
-        const Param *store = why_protocol_key(scenario, KEY_STORES);
+        const Param *store = kind_key_with(scenario->protocol.variant, KEY_STORES);
         if (!store || !gaps->open[GAP_NOT_STORED])
             return NULL;
 
@@ -90,8 +82,8 @@ static char *limit_of_protocol(const Scenario *scenario, const GapCounts *gaps)
         return NULL;
 
     static const char finding[] = "a restarted node does not ask for older publications.";
-    KeyFactKind fact = why_protocol_key(scenario, KEY_CATCHES_UP) ? KEY_CATCHES_UP : KEY_RECOVERS;
-    const Param *key = why_protocol_key(scenario, fact);
+    KeyFactKind fact = kind_key_with(scenario->protocol.variant, KEY_CATCHES_UP) ? KEY_CATCHES_UP : KEY_RECOVERS;
+    const Param *key = kind_key_with(scenario->protocol.variant, fact);
     return key ? g_strdup_printf("%s With the protocol's %s = %s, it does.", finding, key->name,
                                  key_fact_value(key, fact))
                : g_strdup(finding);

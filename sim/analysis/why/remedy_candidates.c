@@ -396,13 +396,13 @@ guint remedy_end_of_stream(const Scenario *scenario, const MissColumn *column, R
 {
     static const KeyFactKind needed[] = { KEY_REPAIRS, KEY_RECOVERS_LAST };
     Subject protocol = subject_unnamed(scenario, "protocol");
-    const Param *recovers = why_protocol_key(scenario, KEY_RECOVERS);
+    const Param *recovers = kind_key_with(scenario->protocol.variant, KEY_RECOVERS);
     if (miss_column_main_kind(column) != MISS_LOST || !recovers || !is_set(&protocol, recovers->name))
         return 0;
 
     guint count = 0;
     for (size_t i = 0; i < G_N_ELEMENTS(needed); i++) {
-        const Param *param = why_protocol_key(scenario, needed[i]);
+        const Param *param = kind_key_with(scenario->protocol.variant, needed[i]);
         if (!param)
             return 0;
 

@@ -11,11 +11,11 @@ typedef struct {
 
 typedef struct {
     TreeShared tree; /* its leaves are the clients; it has no parents and roots */
-    uint32_t count;
-    NodeId *brokers;  /* sorted by rank, as the children of a node are */
-    uint32_t *home;   /* for each client: the index of its first broker */
-    uint32_t *turn;   /* for each client: its number among the clients of that broker */
-    GArray **clients; /* for each broker: its first clients (NodeId), sorted by rank */
+    uint32_t nodes, count;
+    NodeId *order;   /* all nodes, sorted by rank, as the children of a node are */
+    NodeId *brokers; /* `count` of them, in the same order */
+    uint32_t *home;  /* for each client: the index of its first broker */
+    uint32_t *turn;  /* for each client: its number among the clients of that broker */
 } BrokerShared;
 
 typedef struct {
@@ -27,6 +27,7 @@ typedef struct {
 extern const MetricName tree_counters[];
 
 /* The callbacks of the Protocol. */
+double tree_copies(const void *config, const RunSize *run);
 bool brokers_prepare(const void *config, const ProtocolScope *scope, void *data, GError **error);
 void brokers_release(void *data);
 void brokers_start(Node *self);
@@ -34,4 +35,4 @@ void brokers_stop(Node *self);
 void brokers_publish(Node *self, const Message *publication);
 void brokers_receive(Node *self, NodeId from, const Message *message);
 void brokers_timer(Node *self, uint32_t tag);
-void brokers_connection_broken(Node *self, NodeId other);
+void tree_connection_broken(Node *self, NodeId other);

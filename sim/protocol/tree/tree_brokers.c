@@ -25,17 +25,9 @@ static bool is_broker(Node *self, NodeId node)
 /* ---- the choice of a broker ---- */
 
 typedef struct {
-    SimTime round_trip;
-    uint32_t index;
+    double round_trip; /* the first member, so that compare_doubles() orders by it */
+    NodeId node;
 } Candidate;
-
-static int nearest_first(const void *a, const void *b)
-{
-    const Candidate *x = a, *y = b;
-    if (x->round_trip != y->round_trip)
-        return x->round_trip < y->round_trip ? -1 : 1;
-    return compare_u32(&x->index, &y->index);
-}
 
 /* Returns all brokers: the client's first one, then the others by distance.  The clients of one broker take equally
  * near ones in turn.  Free the array. */
@@ -43,17 +35,18 @@ static NodeId *candidates_new(Node *self)
 {
     const BrokerShared *shared = node_shared(self);
     uint32_t home = shared->home[node_id(self)], turn = shared->turn[node_id(self)];
-    g_autofree Candidate *all = g_new(Candidate, shared->count);
+    g_autoptr(GArray) sorted = g_array_set_size(g_array_new(FALSE, FALSE, sizeof(Candidate)), shared->count);
+    Candidate *all = &g_array_index(sorted, Candidate, 0);
     for (uint32_t i = 0; i < shared->count; i++)
-        all[i] = (Candidate){ i == home ? -1 : node_round_trip(self, shared->brokers[i]), i };
-    qsort(all, shared->count, sizeof *all, nearest_first);
+        all[i] = (Candidate){ i == home ? -1 : (double)node_round_trip(self, shared->brokers[i]), shared->brokers[i] };
+    g_array_sort(sorted, compare_doubles); /* stable */
 
     NodeId *candidates = g_new(NodeId, shared->count);
     for (uint32_t first = 0, end = 0; first < shared->count; first = end) {
         while (end < shared->count && all[end].round_trip == all[first].round_trip)
             end++;
         for (uint32_t i = first; i < end; i++)
-            candidates[i] = shared->brokers[all[first + (i - first + turn) % (end - first)].index];
+            candidates[i] = all[first + (i - first + turn) % (end - first)].node;
     }
     return candidates;
 }
@@ -78,11 +71,6 @@ static bool candidate_at(Node *self, uint32_t i, NodeId *node)
 
 /* ---- publications ---- */
 
-static bool is_subscriber(Node *self, NodeId node, uint32_t group)
-{
-    return node_group_changes(self, group) ? node_is_subscribed(self, node, group) : node_in_group(self, node, group);
-}
-
 static bool has_expired(Node *self, uint32_t publication)
 {
     const BrokerConfig *config = node_config(self);
@@ -92,7 +80,8 @@ static bool has_expired(Node *self, uint32_t publication)
 static bool may_request(Node *self, NodeId neighbor, uint32_t publication)
 {
     return !has_expired(self, publication) &&
-           (is_broker(self, neighbor) || is_subscriber(self, neighbor, node_publication(self, publication)->group));
+           (is_broker(self, neighbor) ||
+            node_is_subscribed(self, neighbor, node_publication(self, publication)->group));
 }
 
 /* Frees the publications that have expired.  Gives up a gap when the backoff of its requests exceeds the retention. */
@@ -124,7 +113,7 @@ static void broker_forward(Node *self, NodeId from, Message message)
 
     for (uint32_t i = 0; i < view->count; i++) {
         NodeId child = view->children[i].node;
-        if (child != from && !is_broker(self, child) && is_subscriber(self, child, group))
+        if (child != from && !is_broker(self, child) && node_is_subscribed(self, child, group))
             receivers[count++] = child;
     }
 
@@ -251,19 +240,7 @@ void brokers_timer(Node *self, uint32_t tag)
     tree_timer(self, tag);
 }
 
-void brokers_connection_broken(Node *self, NodeId other)
-{
-    tree_connection_broken(self, other);
-}
-
 /* ---- the start ---- */
-
-static void children_add(Node *self, const NodeId *nodes, uint32_t count)
-{
-    for (uint32_t i = 0; i < count; i++)
-        if (nodes[i] != node_id(self) && !node_is_unused(self, nodes[i]))
-            tree_child_take(self, tree_view(self, 0), nodes[i])->kept = UINT64_MAX;
-}
 
 static void broker_begin(Node *self, uint32_t index)
 {
@@ -273,8 +250,11 @@ static void broker_begin(Node *self, uint32_t index)
         return;
     }
 
-    children_add(self, (const NodeId *)(void *)shared->clients[index]->data, shared->clients[index]->len);
-    children_add(self, shared->brokers, shared->count);
+    for (const NodeId *node = shared->order; node < shared->order + shared->nodes; node++) {
+        bool is_linked = is_broker(self, *node) ? *node != node_id(self) : shared->home[*node] == index;
+        if (is_linked && !node_is_unused(self, *node))
+            tree_child_take(self, tree_view(self, 0), *node)->kept = UINT64_MAX;
+    }
 }
 
 static void client_begin(Node *self, NodeId broker)
@@ -326,28 +306,26 @@ bool brokers_prepare(const void *config, const ProtocolScope *scope, void *data,
     uint32_t nodes = scope->overlay->nodes;
     shared->tree =
         (TreeShared){ .trees = 1, .rules = &rules, .is_leaf = g_memdup2(scope->is_leaf, nodes * sizeof(bool)) };
+    shared->nodes = nodes;
     shared->brokers = g_new(NodeId, nodes);
-    shared->clients = g_new(GArray *, nodes);
     shared->home = g_new(uint32_t, nodes);
     shared->turn = g_new0(uint32_t, nodes);
 
-    g_autofree NodeId *order = ties_order(scope->ties, nodes);
+    const NodeId *order = shared->order = ties_order(scope->ties, nodes);
     for (const NodeId *node = order; node < order + nodes; node++) {
         if (scope->is_leaf && scope->is_leaf[*node])
             continue;
         shared->home[*node] = shared->count;
-        shared->clients[shared->count] = g_array_new(FALSE, FALSE, sizeof(NodeId));
         shared->brokers[shared->count++] = *node;
     }
 
-    g_autoptr(Hubs) hubs = hubs_new(shared->brokers, shared->count, latency_in, scope);
+    g_autofree uint32_t *counts = g_new0(uint32_t, shared->count);
+    Hubs hubs = { shared->brokers, counts, shared->count, latency_in, scope };
     for (const NodeId *node = order; scope->is_leaf && node < order + nodes; node++) {
         if (!scope->is_leaf[*node])
             continue;
-        hubs_assign(hubs, *node, 1, &shared->home[*node]);
-        GArray *clients = shared->clients[shared->home[*node]];
-        shared->turn[*node] = clients->len;
-        g_array_append_vals(clients, node, 1);
+        hubs_assign(&hubs, *node, 1, &shared->home[*node]);
+        shared->turn[*node] = counts[shared->home[*node]] - 1;
     }
     return true;
 }
@@ -355,9 +333,7 @@ bool brokers_prepare(const void *config, const ProtocolScope *scope, void *data,
 void brokers_release(void *data)
 {
     BrokerShared *shared = data;
-    for (uint32_t i = 0; i < shared->count; i++)
-        g_array_unref(shared->clients[i]);
-    g_free(shared->clients);
+    g_free(shared->order);
     g_free(shared->brokers);
     g_free(shared->home);
     g_free(shared->turn);

@@ -12,6 +12,7 @@
 #include "report/exposure/limits.h"
 #include "report/exposure/drawn_values.h"
 #include "report/exposure/written.h"
+#include "scenario/effect/effects.h"
 #include "scenario/sets/sets.h"
 
 typedef struct {
@@ -320,11 +321,8 @@ const Variant *setting_overlay(const Ini *setting)
 
 static bool has_several_parents(const Ini *setting)
 {
-    const Variant *kind = setting_overlay(setting);
-    for (const Param *param = kind ? kind->params : NULL; param && param->type; param++)
-        if (key_is(param, KEY_PARENTS))
-            return value_constant(written_or_default(settings_section(setting, "overlay"), param->name)) > 1;
-    return false;
+    const Param *param = kind_key_with(setting_overlay(setting), KEY_PARENTS);
+    return param && value_constant(written_or_default(settings_section(setting, "overlay"), param->name)) > 1;
 }
 
 bool overlay_is_one_tree(const Ini *setting)

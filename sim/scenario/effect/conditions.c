@@ -309,6 +309,14 @@ bool setting_applies(const Subject *subject, const Param *param)
     return true;
 }
 
+const Param *kind_key_with(const Variant *kind, KeyFactKind fact)
+{
+    for (const Param *param = kind ? kind->params : NULL; param && param->type; param++)
+        if (key_is(param, fact))
+            return param;
+    return NULL;
+}
+
 bool part_has_trait(const Scenario *scenario, const Part *part, Trait trait)
 {
     Subject subject = { .scenario = scenario, .part = part };

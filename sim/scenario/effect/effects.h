@@ -48,6 +48,9 @@ bool setting_applies(const Subject *subject, const Param *param);
 /* Returns the parts (Part *) among which a named section of this type is: models, failures, or else workloads. */
 const GPtrArray *scenario_parts_of(const Scenario *scenario, const SectionKind *type);
 
+/* Returns the first key with this fact; NULL if there is none, or if `kind` is NULL. */
+const Param *kind_key_with(const Variant *kind, KeyFactKind fact);
+
 /* True if the kind of a section has the trait (core/facts.h) with the values of this section. */
 bool part_has_trait(const Scenario *scenario, const Part *part, Trait trait);
 

@@ -51,33 +51,6 @@ static void check_places(const Scenario *scenario, const Keys *keys, const char 
     }
 }
 
-/* Returns the nodes (NodeId) of a selector, ascending; NULL if only a run can tell, or if they are very many.  Free the
- * array. */
-static GArray *nodes_fixed(const Scenario *scenario, const Nodes *nodes)
-{
-    g_auto(GStrv) patterns = nodes_place_patterns(scenario, nodes);
-    if (patterns)
-        return nodes_at_places(scenario, (const char *const *)patterns, SITES_TOO);
-
-    const NodeSet *set = NULL;
-    const Nodes *meant = nodes_meant(scenario, nodes, &set);
-    if (set && set->places)
-        return nodes_at_places(scenario, (const char *const *)set->places,
-                               set->names_sites ? SITES_TOO : SITES_IGNORED);
-
-    GArray *found = g_array_new(FALSE, FALSE, sizeof(NodeId));
-    uint32_t count = node_set_size(&(NodeSet){ .members = *meant }, scenario->nodes);
-    if (!count)
-        return found;
-    if ((meant->kind != NODES_LISTED && meant->kind != NODES_ALL) || count > FIXED_NODES_MOST) {
-        g_array_unref(found);
-        return NULL;
-    }
-
-    g_autofree NodeId *list = nodes_resolve(meant, scenario->nodes, NULL, 0, NULL, &count);
-    return g_array_append_vals(found, list, count);
-}
-
 /* ---- links between sets ---- */
 
 static void note_ends(const Scenario *scenario, const Keys *keys, const SetLink *link)

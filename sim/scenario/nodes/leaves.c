@@ -10,8 +10,6 @@
 #include "scenario/sets/sets.h"
 #include "workload/publish.h"
 
-enum { MAX_CHECKED_NODES = 1 << 20 }; /* the check must stay quick at every sweep point */
-
 bool *scenario_leaves(const Scenario *scenario, const uint64_t *sets_of, uint32_t nodes)
 {
     g_autoptr(GArray) profiles = g_array_new(FALSE, FALSE, sizeof(bool));
@@ -60,33 +58,16 @@ void note_unequal_leaves(Plan *plan)
 
 /* ---- the check before a run ---- */
 
-/* Returns the members of a set; NULL if only a run can tell.  Free them. */
-static NodeId *fixed_members(const Scenario *scenario, const NodeSet *set, uint32_t *count)
-{
-    if (set->members.kind == NODES_LISTED || set->members.kind == NODES_ALL)
-        return nodes_resolve(&set->members, scenario->nodes, NULL, 0, NULL, count);
-    if (!set->places)
-        return NULL;
-
-    GArray *nodes =
-        nodes_at_places(scenario, (const char *const *)set->places, set->names_sites ? SITES_TOO : SITES_IGNORED);
-    if (!nodes)
-        return NULL;
-    *count = nodes->len;
-    return (NodeId *)(void *)g_array_free(nodes, FALSE);
-}
-
 /* Returns NULL if there is no leaf, or if only a run can tell. */
 static bool *fixed_leaves(const Scenario *scenario)
 {
     g_autofree uint64_t *sets_of = g_new0(uint64_t, scenario->nodes);
     for (uint32_t s = 0; scenario->sets && s < scenario->sets->count; s++) {
-        uint32_t count;
-        g_autofree NodeId *members = fixed_members(scenario, &scenario->sets->list[s], &count);
+        g_autoptr(GArray) members = set_fixed_members(scenario, &scenario->sets->list[s]);
         if (!members)
             return NULL;
-        for (uint32_t i = 0; i < count; i++)
-            sets_of[members[i]] |= UINT64_C(1) << s;
+        for (uint32_t i = 0; i < members->len; i++)
+            sets_of[g_array_index(members, NodeId, i)] |= UINT64_C(1) << s;
     }
     return scenario_leaves(scenario, sets_of, scenario->nodes);
 }
@@ -113,11 +94,10 @@ bool scenario_may_be_leaf(const Scenario *scenario, NodeId node)
         if (!set->size)
             continue;
 
-        uint32_t count = 0;
-        g_autofree NodeId *members = fixed_members(scenario, set, &count);
+        g_autoptr(GArray) members = set_fixed_members(scenario, set);
         bool is_member = set->size == scenario->nodes;
-        for (uint32_t i = 0; members && i < count; i++)
-            is_member |= members[i] == node;
+        for (uint32_t i = 0; members && i < members->len; i++)
+            is_member |= g_array_index(members, NodeId, i) == node;
 
         if (is_member)
             certain |= UINT64_C(1) << s;
@@ -147,7 +127,7 @@ static bool overlay_is_fixed(const Scenario *scenario)
 
 static bool leaves_are_checked(const Scenario *scenario)
 {
-    if (scenario->nodes > MAX_CHECKED_NODES || !overlay_is_fixed(scenario))
+    if (scenario->nodes > FIXED_NODES_MOST || !overlay_is_fixed(scenario))
         return false;
 
     g_autofree bool *is_leaf = fixed_leaves(scenario);
@@ -199,8 +179,7 @@ void fits_leaves(const Making *making)
 {
     const Scenario *scenario = making->scenario;
     const Protocol *protocol = (const Protocol *)scenario->protocol.variant;
-    if (faults_count(making->faults) || scenario->nodes > MAX_CHECKED_NODES ||
-        !protocol_has_trait(scenario, TRAIT_LEAF))
+    if (faults_count(making->faults) || scenario->nodes > FIXED_NODES_MOST || !protocol_has_trait(scenario, TRAIT_LEAF))
         return;
 
     g_autofree bool *is_leaf = fixed_leaves(scenario);

@@ -53,17 +53,14 @@ static void note_idle_sources(const Making *making, const Part *workload)
         return;
 
     const Nodes *sources = nodes_meant(scenario, schedule.sources, NULL);
-    uint32_t count = node_set_size(&(NodeSet){ .members = *sources }, scenario->nodes);
+    uint32_t count = nodes_count(sources, scenario->nodes);
     uint32_t busy = schedule.publications;
     if (count == SET_SIZE_UNKNOWN || count <= busy)
         return;
 
-    g_autofree char *names = NULL;
-    if (sources->kind == NODES_LISTED && count <= FIXED_NODES_MOST) {
-        g_autofree NodeId *list = nodes_resolve(sources, scenario->nodes, NULL, 0, NULL, &count);
-        g_autofree char *idle = node_list_text(scenario, list + busy, count - busy);
-        names = g_strdup_printf(" (%s)", idle);
-    }
+    g_autoptr(GArray) list = sources->kind == NODES_LISTED ? nodes_fixed(scenario, sources) : NULL;
+    g_autofree char *idle = list ? node_list_text(scenario, &g_array_index(list, NodeId, busy), count - busy) : NULL;
+    g_autofree char *names = idle ? g_strdup_printf(" (%s)", idle) : NULL;
     keys_note(making_keys(making, "workload", workload->name), "source",
               "%u of the %u sources publish%s nothing%s, because sources take turns and there %s only %u "
               "publication%s; use %u or more publications",
@@ -88,7 +85,7 @@ static void check_standbys(const Making *making, const Part *workload)
     /* A standby must not change who takes part, because that would change the failures. */
     const Group *group = scenario->groups->pdata[0];
     const Nodes *members = nodes_meant(scenario, &group->members, NULL);
-    if (node_set_size(&(NodeSet){ .members = *members }, scenario->nodes) == scenario->nodes)
+    if (nodes_count(members, scenario->nodes) == scenario->nodes)
         return;
 
     uint32_t count;

@@ -227,3 +227,29 @@ GArray *nodes_at_places(const Scenario *scenario, const char *const *patterns, S
     }
     return g_steal_pointer(&nodes);
 }
+
+GArray *set_fixed_members(const Scenario *scenario, const NodeSet *set)
+{
+    if (!set->places)
+        return nodes_fixed(scenario, &set->members);
+    return nodes_at_places(scenario, (const char *const *)set->places, set->names_sites ? SITES_TOO : SITES_IGNORED);
+}
+
+GArray *nodes_fixed(const Scenario *scenario, const Nodes *nodes)
+{
+    g_auto(GStrv) patterns = nodes_place_patterns(scenario, nodes);
+    if (patterns)
+        return nodes_at_places(scenario, (const char *const *)patterns, SITES_TOO);
+
+    const NodeSet *set = NULL;
+    const Nodes *meant = nodes_meant(scenario, nodes, &set);
+    if (set && set->places)
+        return set_fixed_members(scenario, set);
+
+    uint32_t count = nodes_count(meant, scenario->nodes);
+    if (count > FIXED_NODES_MOST || (count && meant->kind != NODES_LISTED && meant->kind != NODES_ALL))
+        return NULL;
+
+    g_autofree NodeId *list = count ? nodes_resolve(meant, scenario->nodes, NULL, 0, NULL, &count) : NULL;
+    return g_array_append_vals(g_array_new(FALSE, FALSE, sizeof(NodeId)), list, count);
+}

@@ -2,7 +2,7 @@
 /* What a scenario knows about the places and sites of its nodes before a run. */
 #pragma once
 #include "core/pattern.h"
-#include "scenario/scenario.h"
+#include "scenario/sets/sets.h"
 
 /* With more nodes, no check lists them.  It must stay quick at every sweep point, and runs before memory is estimated. */
 enum { FIXED_NODES_MOST = 1 << 20 };
@@ -61,3 +61,7 @@ G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(FixedLayout, fixed_layout_clear)
  * the array.  SITES_FIRST: if a site matches, names and places do not count. */
 typedef enum { SITES_IGNORED, SITES_TOO, SITES_FIRST } SiteMatching;
 GArray *nodes_at_places(const Scenario *scenario, const char *const *patterns, SiteMatching sites);
+
+/* The same for any selector, and for the members of a set, in ascending order.  Also NULL if they are very many. */
+GArray *nodes_fixed(const Scenario *scenario, const Nodes *nodes);
+GArray *set_fixed_members(const Scenario *scenario, const NodeSet *set);

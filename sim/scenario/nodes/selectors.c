@@ -127,7 +127,7 @@ static char *nodes_text(const Scenario *scenario, const Nodes *nodes, const char
     if (places)
         return match_places(scenario, NULL, (const char *const *)places, SITES_TOO).text;
 
-    uint32_t count;
+    uint32_t count = nodes_count(nodes, scenario->nodes);
     switch (nodes->kind) {
     case NODES_ABSENT:
         return NULL;
@@ -140,15 +140,11 @@ static char *nodes_text(const Scenario *scenario, const Nodes *nodes, const char
     case NODES_SET:
         return g_strdup_printf("the node set '%s'", nodes->group);
     case NODES_LISTED: {
-        count = node_set_size(&(NodeSet){ .members = *nodes }, scenario->nodes);
-        if (count > FIXED_NODES_MOST)
-            return g_strdup_printf("%u nodes", count);
-
-        g_autofree NodeId *list = nodes_resolve(nodes, scenario->nodes, NULL, 0, NULL, &count);
-        return node_list_text(scenario, list, count);
+        g_autoptr(GArray) list = nodes_fixed(scenario, nodes);
+        return list ? node_list_text(scenario, &g_array_index(list, NodeId, 0), list->len)
+                    : g_strdup_printf("%u nodes", count);
     }
     default:
-        count = node_set_size(&(NodeSet){ .members = *nodes }, scenario->nodes);
         return count ? g_strdup_printf("%u %s node%s", count, how_chosen, count == 1 ? "" : "s") : g_strdup("no node");
     }
 }

@@ -1,7 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The value each(…) of `members`, which divides a section [nodes NAME] into one set per site or value of a column. */
-#include <string.h>
-
 #include "core/spelling.h"
 #include "scenario/nodes/make.h"
 #include "scenario/nodes/places.h"
@@ -11,50 +9,45 @@
 #define KEY "members"
 
 typedef struct {
-    Making *making;
+    const Making *making;
     NodeSet *section;
     const Keys *keys;
+    bool is_by_site;
+    GHashTable *numbers; /* maps a site or value to its index in NodeSets.parts, plus 1 */
 } Division;
 
+/* Returns NULL if there are too many. */
 static NodeSet *part_add(const Division *division, const char *value)
 {
+    NodeSets *sets = division->making->scenario->sets;
+    if (sets->part_count == PARTS_MOST) {
+        keys_fault(division->keys, KEY, "each() gives too many sets; use at most %d sites or values", PARTS_MOST);
+        return NULL;
+    }
+
     /* These characters would end the name in a key, a metric or nodes(NAME). */
     g_autofree char *name = g_strconcat(division->section->name, "-", value, NULL);
     g_strdelimit(name, " \t[]=:,#()/\\.\"", '-');
-
-    NodeSets *sets = division->making->scenario->sets;
     if (node_set_index(sets, name) >= 0)
         keys_fault(division->keys, KEY, "'%s' would give a second set '%s'; rename this section, or that site or value",
                    value, name);
 
     sets->parts = g_renew(NodeSet, sets->parts, sets->part_count + 1);
     NodeSet *part = &sets->parts[sets->part_count++];
-    *part = (NodeSet){ .name = g_intern_string(name), .size = SET_SIZE_UNKNOWN };
+    *part = (NodeSet){ .name = g_intern_string(name), .site = division->is_by_site ? g_intern_string(value) : NULL };
     division->section->part_count++;
+    g_hash_table_insert(division->numbers, g_strdup(value), GUINT_TO_POINTER(sets->part_count));
     return part;
 }
 
-static bool has_room(const Division *division, guint count)
+/* Adds a node to the set of its site or value.  Returns false if there are too many sets. */
+static bool member_add(const Division *division, const char *value, NodeId node)
 {
-    count += division->making->scenario->sets->part_count;
-    if (count > PARTS_MOST)
-        keys_fault(division->keys, KEY, "each() gives %u sets, but at most %d are possible; use fewer sites or values",
-                   count, PARTS_MOST);
-    return count <= PARTS_MOST;
-}
-
-/* Adds a node that is larger than those of the list. */
-static void list_append(Nodes *list, NodeId node)
-{
-    list->kind = NODES_LISTED;
-    if (list->count && list->ranges[list->count - 1].last + 1 == node) {
-        list->ranges[list->count - 1].last = node;
-        return;
-    }
-
-    if (!(list->count & (list->count - 1))) /* doubles the room */
-        list->ranges = g_renew(NodeRange, list->ranges, MAX(2 * (size_t)list->count, 1));
-    list->ranges[list->count++] = (NodeRange){ node, node };
+    guint number = GPOINTER_TO_UINT(g_hash_table_lookup(division->numbers, value));
+    NodeSet *part = number ? &division->making->scenario->sets->parts[number - 1] : part_add(division, value);
+    if (part)
+        nodes_append(&part->members, node);
+    return part != NULL;
 }
 
 /* A node with an empty cell is in none of the sets. */
@@ -65,85 +58,51 @@ static void divide_by_column(const Division *division, const char *argument)
     if (column == SHEET_NONE)
         return;
 
-    const Scenario *scenario = division->making->scenario;
-    g_autoptr(GHashTable) part_of = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
-    for (NodeId v = 0; v < scenario->rows->count; v++) {
-        char *value = node_rows_text(scenario->rows, v, column);
-        g_hash_table_insert(part_of, value, NULL);
-    }
-    g_hash_table_remove(part_of, "");
-    if (!g_hash_table_size(part_of))
-        keys_fault(division->keys, KEY, "the column '%s' is empty; name another one", title);
-    if (!has_room(division, g_hash_table_size(part_of)))
-        return;
-
-    division->section->members = (Nodes){ .kind = NODES_LISTED };
-    for (NodeId v = 0; v < scenario->rows->count; v++) {
-        g_autofree char *value = node_rows_text(scenario->rows, v, column);
+    const NodeRows *rows = division->making->scenario->rows;
+    for (NodeId v = 0; v < rows->count; v++) {
+        g_autofree char *value = node_rows_text(rows, v, column);
         if (!*value)
             continue;
-
-        guint number = GPOINTER_TO_UINT(g_hash_table_lookup(part_of, value)); /* from 1 */
-        if (!number) {
-            part_add(division, value);
-            number = scenario->sets->part_count;
-            g_hash_table_insert(part_of, g_strdup(value), GUINT_TO_POINTER(number));
-        }
-        list_append(&scenario->sets->parts[number - 1].members, v);
-        list_append(&division->section->members, v);
+        if (!member_add(division, value, v))
+            return;
+        nodes_append(&division->section->members, v);
     }
+
+    if (!division->section->part_count)
+        keys_fault(division->keys, KEY, "the column '%s' is empty; name another one", title);
 }
 
-static NodeSet *site_add(const Division *division, const char *name)
+static void divide_by_table(const Division *division, const GPtrArray *names, const uint32_t *site_of)
 {
-    NodeSet *part = part_add(division, name);
-    part->site = g_intern_string(name);
-    return part;
+    for (NodeId v = 0; v < division->making->scenario->nodes; v++)
+        if (!member_add(division, names->pdata[site_of[v]], v))
+            return;
 }
 
-static void divide_by_table_sites(const Division *division, const NodeRows *rows)
+static void divide_by_blocks(const Division *division, uint64_t blocks, uint32_t nodes)
 {
-    NodeSets *sets = division->making->scenario->sets;
-    if (!rows || !rows->site_names || !has_room(division, rows->site_names->len))
-        return;
-
-    for (guint site = 0; site < rows->site_names->len; site++)
-        site_add(division, rows->site_names->pdata[site]);
-    for (NodeId v = 0; v < rows->count; v++)
-        list_append(&sets->parts[division->section->first_part + rows->site_of[v]].members, v);
-}
-
-static void divide_by_blocks(const Division *division, uint32_t blocks, uint32_t nodes)
-{
-    for (uint64_t block = 0; block < blocks && has_room(division, blocks - block); block++) {
+    for (uint64_t block = 0; blocks <= nodes && block < blocks; block++) {
         g_autofree char *number = g_strdup_printf("%u", (unsigned)block);
-        Nodes *members = &site_add(division, number)->members;
-        list_append(members, (NodeId)(nodes * block / blocks));
-        members->ranges->last = (NodeId)(nodes * (block + 1) / blocks) - 1;
+        NodeSet *part = part_add(division, number);
+        if (!part)
+            return;
+
+        nodes_append(&part->members, (NodeId)(nodes * block / blocks));
+        part->members.ranges->last = (NodeId)(nodes * (block + 1) / blocks) - 1;
     }
 }
 
 /* Unless the nodes name their places, only a run knows which places have nodes. */
 static void divide_by_places(const Division *division, const Scenario *scenario)
 {
-    if (!network_place_count(scenario))
-        return;
-
     g_autoptr(GPtrArray) names = network_place_names(scenario);
-    g_autofree bool *is_used = g_new0(bool, names->len);
-    guint count = scenario->places ? 0 : names->len;
-    for (NodeId v = 0; scenario->places && v < scenario->nodes; v++) {
-        count += !is_used[scenario->places[v]];
-        is_used[scenario->places[v]] = true;
-    }
-    if (!has_room(division, count))
+    if (scenario->places) {
+        divide_by_table(division, names, scenario->places);
         return;
+    }
 
-    for (guint place = 0; place < names->len; place++) {
-        if (scenario->places && !is_used[place])
-            continue;
-
-        NodeSet *part = site_add(division, names->pdata[place]);
+    NodeSet *part;
+    for (guint place = 0; place < names->len && (part = part_add(division, names->pdata[place])); place++) {
         part->places = g_strdupv((char *[]){ names->pdata[place], NULL });
         part->names_sites = true;
     }
@@ -157,40 +116,37 @@ static void divide_by_sites(const Division *division)
     uint64_t blocks;
     if (!sites)
         keys_fault(division->keys, KEY, "the network has no sites; add 'sites' to [network], as in sites = 4");
-    else if (making_has_column(division->making, "network", "sites"))
-        divide_by_table_sites(division, scenario->rows);
+    else if (scenario->rows && scenario->rows->site_names)
+        divide_by_table(division, scenario->rows->site_names, scenario->rows->site_of);
     else if (parse_count(sites, &blocks, NULL))
-        divide_by_blocks(division, blocks <= scenario->nodes ? (uint32_t)blocks : 0, scenario->nodes);
+        divide_by_blocks(division, blocks, scenario->nodes);
     else if (g_ascii_strcasecmp(sites, "places") == 0)
         divide_by_places(division, scenario);
-    else
+    else if (!making_has_column(division->making, "network", "sites"))
         keys_fault(division->keys, KEY, "the sites are sets of nodes already; remove this section");
 }
 
-static void divide(const Division *division, const char *argument)
+static void divide(const Making *making, NodeSet *section)
 {
+    const Keys *keys = making_keys(making, "nodes", section->name);
+    g_autofree char *argument = call_arguments(keys_value(keys, KEY), "each");
     g_autofree char *column = call_arguments(argument, "column");
-    division->section->first_part = division->making->scenario->sets->part_count;
+    g_autoptr(GHashTable) numbers = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
+    Division division = { making, section, keys, !column, numbers };
+
+    section->first_part = making->scenario->sets->part_count;
     if (column)
-        divide_by_column(division, column);
+        divide_by_column(&division, column);
     else if (g_ascii_strcasecmp(argument, "sites") == 0)
-        divide_by_sites(division);
+        divide_by_sites(&division);
     else
-        keys_fault(division->keys, KEY, "'each(%s)' is not supported; write each(sites) or each(column(NAME))",
-                   argument);
+        keys_fault(keys, KEY, "'each(%s)' is not supported; write each(sites) or each(column(NAME))", argument);
 }
 
 void making_set_parts(Making *making)
 {
     NodeSets *sets = making->scenario->sets;
-    uint32_t nodes = making->scenario->nodes;
-    for (uint32_t s = 0; sets && nodes && s < sets->count; s++) {
-        const Keys *keys = making_keys(making, "nodes", sets->list[s].name);
-        g_autofree char *argument = sets->list[s].is_divided ? call_arguments(keys_value(keys, KEY), "each") : NULL;
-        if (argument)
-            divide(&(Division){ making, &sets->list[s], keys }, g_strstrip(argument));
-    }
-
-    for (uint32_t i = 0; sets && i < sets->part_count; i++)
-        sets->parts[i].size = node_set_size(&sets->parts[i], nodes);
+    for (uint32_t s = 0; sets && making->scenario->nodes && s < sets->count; s++)
+        if (sets->list[s].is_divided)
+            divide(making, &sets->list[s]);
 }

@@ -136,22 +136,34 @@ static uint32_t listed_count(const Nodes *nodes, uint32_t total)
     return count;
 }
 
-uint32_t node_set_size(const NodeSet *set, uint32_t nodes)
+uint32_t nodes_count(const Nodes *nodes, uint32_t total)
 {
-    uint32_t count = set->members.count;
-    switch (set->members.kind) {
+    switch (nodes->kind) {
     case NODES_ALL:
-        return nodes;
+        return total;
     case NODES_COUNT:
     case NODES_RANDOM:
-        return MIN(count, nodes);
+        return MIN(nodes->count, total);
     case NODES_SHARE:
-        return (uint32_t)share_count(set->members.share, nodes);
+        return (uint32_t)share_count(nodes->share, total);
     case NODES_LISTED:
-        return listed_count(&set->members, nodes);
+        return listed_count(nodes, total);
     default:
         return SET_SIZE_UNKNOWN;
     }
+}
+
+void nodes_append(Nodes *list, NodeId node)
+{
+    list->kind = NODES_LISTED;
+    if (list->count && list->ranges[list->count - 1].last + 1 == node) {
+        list->ranges[list->count - 1].last = node;
+        return;
+    }
+
+    if (!(list->count & (list->count - 1))) /* doubles the room */
+        list->ranges = g_renew(NodeRange, list->ranges, MAX(2 * (size_t)list->count, 1));
+    list->ranges[list->count++] = (NodeRange){ node, node };
 }
 
 char *const *scenario_node_names(const Scenario *scenario, uint32_t *count)
@@ -296,7 +308,7 @@ static void members_check(const NodeSet *set, const Keys *keys, uint32_t total)
 {
     const Nodes *members = &set->members;
     fits_node_count(keys, "members", members, total);
-    if (members->kind == NODES_SHARE && members->share > 0 && !node_set_size(set, total))
+    if (members->kind == NODES_SHARE && members->share > 0 && !nodes_count(&set->members, total))
         keys_fault(keys, "members", "%s of %u nodes selects no node; use 0 %%, or %g %% or more",
                    keys_value(keys, "members"), total, ceil(1e4 / total) / 100);
 }
@@ -311,7 +323,7 @@ void fits_sets(Making *making)
     for (NodeSet *set = sets->list; nodes && set < sets->list + sets->count; set++) {
         if (!set->tier)
             members_check(set, making_keys(making, "nodes", set->name), nodes);
-        set->size = node_set_size(set, nodes);
+        set->size = nodes_count(&set->members, nodes);
     }
     profiles_make(making);
 }
@@ -324,12 +336,12 @@ uint32_t making_set_size(const Making *making, const char *name)
     if (index < 0 || !total)
         return SET_SIZE_UNKNOWN;
     if ((uint32_t)index != sets->count)
-        return node_set_size(node_set_named(sets, name), total);
+        return nodes_count(&node_set_named(sets, name)->members, total);
 
     uint32_t written = 0, size = total;
     for (const NodeSet *set = sets->list; set < sets->list + sets->count; set++)
         if (!set->tier && !written++)
-            size = node_set_size(set, total);
+            size = nodes_count(&set->members, total);
     return written <= 1 && size != SET_SIZE_UNKNOWN ? total - size : SET_SIZE_UNKNOWN;
 }
 

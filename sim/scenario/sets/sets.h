@@ -18,7 +18,7 @@ typedef struct {
     const char *name;
     Tier tier; /* TIER_NONE: a section selects the members; otherwise see tiers.h */
     Nodes members;
-    uint32_t size;    /* the result of node_set_size() for all nodes of the scenario */
+    uint32_t size;    /* the result of nodes_count() for all nodes of the scenario */
     int spare;        /* 1: a random draw takes the sources last */
     bool heaviest;    /* true if the share or count in `members` takes the nodes with the largest weights */
     char **places;    /* the members are the nodes at these places; NULL: `members` selects them */
@@ -64,8 +64,11 @@ char *node_set_hint(const NodeSets *sets, const char *name);
 
 bool node_set_is_drawn(const NodeSet *set);
 
-/* Returns the number of members among `nodes` nodes; SET_SIZE_UNKNOWN if only a run can tell. */
-uint32_t node_set_size(const NodeSet *set, uint32_t nodes);
+/* Returns the number of these nodes among `total`; SET_SIZE_UNKNOWN if only a run can tell. */
+uint32_t nodes_count(const Nodes *nodes, uint32_t total);
+
+/* Adds a node that is larger than those of the list.  A new list is all zeros. */
+void nodes_append(Nodes *list, NodeId node);
 
 /* Returns the names of the nodes in the overlay's file, and sets *count to their number; NULL if there are none. */
 char *const *scenario_node_names(const Scenario *scenario, uint32_t *count);

@@ -3,7 +3,6 @@
 
 #include <string.h>
 
-#include "core/declared.h"
 #include "scenario/effect/effects.h"
 #include "scenario/groups.h"
 #include "scenario/sets/sets_private.h"
@@ -13,10 +12,7 @@ static const char *const sections[] = { "overlay", "protocol" };
 
 const Param *core_key(const Variant *kind)
 {
-    for (const Param *param = kind ? kind->params : NULL; param && param->type; param++)
-        if (key_is(param, KEY_SELECTS_CORE))
-            return param;
-    return NULL;
+    return kind_key_with(kind, KEY_SELECTS_CORE);
 }
 
 static const Nodes *core_of(const Part *part)
@@ -61,7 +57,7 @@ static uint32_t core_size(const Making *making, const Nodes *core)
     uint32_t total = making->scenario->nodes;
     if (core->kind == NODES_SET)
         return making_set_size(making, core->group);
-    return total ? node_set_size(&(NodeSet){ .members = *core }, total) : SET_SIZE_UNKNOWN;
+    return total ? nodes_count(core, total) : SET_SIZE_UNKNOWN;
 }
 
 /* Each run chooses the members, so the rest of the check sees a tier as a set of so many random nodes. */

@@ -46,6 +46,12 @@ static inline uint32_t sets_count(const World *world)
     return world->sets ? world->sets->count : 0;
 }
 
+/* Returns the scenario in which nodes(NAME) still names a set. */
+static inline const Scenario *written_scenario(const World *world)
+{
+    return world->sets ? world->sets->written : world->scenario;
+}
+
 /* The next functions need sets_count() > 0. */
 static inline const Cohort *cohort_of(const World *world, NodeId node)
 {
@@ -97,11 +103,17 @@ bool sets_draw(World *world, GError **error);
  * nodes have no places. */
 uint64_t *sets_preview(const World *world);
 
-/* Adds the members of a set that is no tier to a bit set, also before sets_draw(). */
-void set_preview(const World *world, const char *name, uint64_t *is_member);
+/* These add nodes to a bit set: those of nodes_resolve(), or those with the largest weights, of equal ones by rank. */
+void nodes_choose(const World *world, const Nodes *nodes, Random *random, uint64_t *is_member);
+void heaviest_choose(const World *world, const double *weights, uint32_t size, uint64_t *is_member);
 
-/* Adds the sources of all workloads to a bit set, as far as they do not depend on the tiers. */
-void sources_preview_all(const World *world, uint64_t *is_source);
+/* Adds the members of a set to a bit set, also before sets_draw().  NULL is `others`, which is empty if all sets are
+ * tiers. */
+void set_draw(const World *world, const NodeSet *set, uint64_t *is_member);
+
+/* Adds the sources of all workloads to a bit set, as far as they do not depend on the tiers.  Returns whether a
+ * workload takes them from `set`. */
+bool sources_preview(const World *world, const NodeSet *set, uint64_t *is_source);
 
 /* True if the name or the place of a node matches a pattern, or with `names_sites` its site. */
 bool is_at_places(const World *world, char *const *patterns, bool names_sites, NodeId node);

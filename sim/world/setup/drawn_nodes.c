@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Follows the nodes that a failure names back to the set, the group or the placement that may have drawn them. */
-#include "core/share.h"
+#include "core/defaults.h"
 #include "scenario/effect/effects.h"
 #include "scenario/groups.h"
 #include "scenario/nodes/places.h"
@@ -73,7 +73,6 @@ bool nodes_are_drawn(const World *world, const Nodes *nodes)
     if (nodes->group) /* also after sets_substitute() */
         return named_set_is_drawn(world, nodes->group);
 
-    uint64_t count = nodes->kind == NODES_SHARE ? share_count(nodes->share, world->nodes) : nodes->count;
-    bool is_sample = nodes->kind == NODES_RANDOM || nodes->kind == NODES_COUNT || nodes->kind == NODES_SHARE;
-    return nodes->kind == NODES_EACH || (is_sample && count > 0 && count < world->nodes);
+    uint32_t count = nodes_count(nodes, world->nodes);
+    return nodes_are_random(nodes) && count > 0 && count != world->nodes;
 }

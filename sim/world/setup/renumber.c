@@ -33,9 +33,7 @@ static Topology *mesh_renumbered(const Graph *graph, const NodeId *node_at)
 {
     Edges edges = { 0 };
     edges_reserve(&edges, graph_links(graph));
-    for (NodeId v = 0; v < graph->nodes; v++)
-        for (uint32_t i = graph->first[v]; i < graph->first[v + 1] && graph->links[i].to < v; i++)
-            edges_add(&edges, node_at[v], node_at[graph->links[i].to]);
+    edges_add_graph(&edges, graph, node_at);
     return topology_new(graph->nodes, edges_graph(&edges, graph->nodes));
 }
 
