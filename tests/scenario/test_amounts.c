@@ -33,8 +33,8 @@ static void a_list_counts_only_nodes_that_exist(void)
 {
     NodeRange ranges[] = { { 8, 20 }, { 0, 1 }, { 30, 40 } };
     NodeSet set = { .members = { .kind = NODES_LISTED, .count = G_N_ELEMENTS(ranges), .ranges = ranges } };
-    g_assert_cmpuint(node_set_size(&set, 10), ==, 2 + 2);
-    g_assert_cmpuint(node_set_size(&set, 31), ==, 2 + 13 + 1);
+    g_assert_cmpuint(nodes_count(&set.members, 10), ==, 2 + 2);
+    g_assert_cmpuint(nodes_count(&set.members, 31), ==, 2 + 13 + 1);
 }
 
 #define CASE(name) g_test_add_func("/amounts/" #name, name)

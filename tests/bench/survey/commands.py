@@ -41,6 +41,9 @@ def studies():
                       [RUN, "banyan compare r --metric 'percentile(99.9 %), within(200 ms)'"])
         yield Feature(f"python package, stored: {axis}", *STUDIES[axis], [RUN, f'python -c "{LOAD}"'])
 
+    append = "python -c \"print('[metric cost]', 'of = bytes', 'per = events', sep=chr(10), file=open('s.ini', 'a'))\""
+    yield Feature("new [metric], stored: runs", *STUDIES["runs"], [RUN, append, RUN])
+
     second = "banyan run s.ini -j 1 -o r2 --set scenario.first-replication=5000"
     yield Feature("merge: runs", *STUDIES["runs"], [RUN, second, "banyan merge r r2 -o m"])
 
@@ -53,6 +56,9 @@ def sections():
 
     yield Feature("check: files", 300, no_scenario, ["banyan check f*.ini"],
                   {"f{i}.ini": lambda size: SMALL.split(";")})
+    yield Feature("check: included files", 90,
+                  lambda size: f"[scenario];include={','.join(f'f{i}.ini' for i in range(size))}",
+                  ["banyan check s.ini"], {"f{i}.ini": lambda size: SMALL.split(";")})
     yield Feature("check: lines of a comment", 40000,
                   lambda size: SMALL + numbered("# line {j} of a comment;", size) + "[plot p];y=hops_mean",
                   ["banyan check s.ini"])

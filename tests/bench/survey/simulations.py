@@ -159,4 +159,19 @@ def shapes():
                           latency="10 ms", scenario="drain=10 s", network="access=1 ms;sites=4"))
 
 
-FEATURES = [*protocols(), *overlays(), *networks(), *failures(), *transports(), *records(), *shapes()]
+def deployments():
+    def study(nodes, sites, **keys):
+        return multicast(nodes, publications=100, scenario="answer=quorum_time(2/3), upload_peak_mbit_s",
+                         network=f"sites={sites};access=1 ms;upload=1 Gbit/s", **keys,
+                         more="[nodes at];members=each(sites);"
+                              "[failure f];kind=crash;nodes=nodes(at-1);at=2 s;recover-after=10 s")
+
+    designs = {"broker": partial(study, overlay=COMPLETE, protocol="broker;brokers=10;retain=10 min"),
+               "two-tier": partial(study, overlay="two-tier;core=20;uplinks=2;attach=nearest")}
+    for name, design in designs.items():
+        yield Feature(f"{name}, quorum and each: nodes", 400, partial(design, sites=10))
+        yield Feature(f"{name}, quorum and each: sites", 10, partial(design, 400))
+
+
+FEATURES = [*protocols(), *overlays(), *networks(), *failures(), *transports(), *records(), *shapes(),
+            *deployments()]
