@@ -67,11 +67,7 @@ Graph *domain_units_contract(const DomainUnits *units, Graph *graph)
         return NULL;
 
     Edges edges = { 0 };
-    for (NodeId v = 0; v < graph->nodes; v++)
-        for (uint32_t i = graph->first[v]; i < graph->first[v + 1]; i++)
-            if (units->leader[v] < units->leader[graph->links[i].to])
-                edges_add(&edges, units->leader[v], units->leader[graph->links[i].to]);
-
+    edges_add_graph(&edges, graph, units->leader);
     graph_free(graph);
     return edges_graph(&edges, units->nodes);
 }

@@ -92,9 +92,6 @@ static inline const Distribution *node_own_law(const World *world, NodeId node, 
     return world->sets ? sets_link_value(world->scenario->sets, cohort_of(world, node)->sections, field) : NULL;
 }
 
-/* Returns the set of a name that node_set_exists() accepts. */
-const DrawnSet *sets_find(const Sets *sets, const char *name);
-
 /* Draws the members, unless this is done for the present number of nodes.  The nodes must have their places.  Fails if
  * a key needs nodes of a set that has none. */
 bool sets_draw(World *world, GError **error);
