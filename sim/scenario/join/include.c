@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "scenario/join/include.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 #include "core/error.h"
@@ -32,7 +33,8 @@ typedef struct {
 
 typedef struct {
     GPtrArray *files; /* of SourceFile; the scenario is the first */
-    GArray *lines;    /* of SourceLine.  In `merged`, the line of a section or entry is an index in this array */
+    GHashTable *by_real_path;
+    GArray *lines; /* of SourceLine.  In `merged`, the line of a section or entry is an index in this array */
     Ini *merged;
     GPtrArray *text; /* the lines (char *) that are written */
     LineMap *map;    /* their origins */
@@ -55,6 +57,7 @@ static void inclusion_clear(Inclusion *inclusion)
     g_ptr_array_unref(inclusion->text);
     ini_free(inclusion->merged);
     g_array_unref(inclusion->lines);
+    g_hash_table_unref(inclusion->by_real_path);
     g_ptr_array_unref(inclusion->files);
 }
 G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(Inclusion, inclusion_clear)
@@ -68,6 +71,9 @@ static SourceFile *file_parse(Inclusion *inclusion, const char *path, const char
     *file =
         (SourceFile){ .path = g_strdup(path), .directory = g_path_get_dirname(absolute), .errors = faults_new(path) };
     g_ptr_array_add(inclusion->files, file);
+    char *real = realpath(path, NULL);
+    if (real)
+        g_hash_table_insert(inclusion->by_real_path, real, file);
 
     g_autofree char *text = ini_text(bytes, length, file->errors);
     file->lines = ini_lines(text ? text : "");
@@ -127,16 +133,6 @@ static void merge_file(Inclusion *inclusion, const SourceFile *file)
     }
 }
 
-static const SourceFile *file_find(const Inclusion *inclusion, const char *path)
-{
-    for (guint i = 0; i < inclusion->files->len; i++) {
-        const SourceFile *file = inclusion->files->pdata[i];
-        if (path_is_same_file(file->path, path))
-            return file;
-    }
-    return NULL;
-}
-
 static void take_file(Inclusion *inclusion, SourceFile *file);
 
 /* A file counts only where it is first included, so it cannot undo the changes of the files between. */
@@ -147,7 +143,8 @@ static void take_included(Inclusion *inclusion, const SourceFile *by, const char
     const char *path = g_path_is_absolute(by->path) ? absolute : inputs_name(absolute, current);
     int line = include_of(by)->line;
 
-    const SourceFile *known = file_find(inclusion, path);
+    g_autofree char *real = realpath(path, NULL);
+    const SourceFile *known = real ? g_hash_table_lookup(inclusion->by_real_path, real) : NULL;
     if (known && known->is_open)
         faults_add(by->errors, line, "scenario", KEY, "%s would include itself; remove '%s' here", known->path, name);
     if (known)
@@ -255,9 +252,11 @@ bool include_read(const char *path, const char *variable, char **bytes, gsize *l
     if (!file_read(from && *from ? from : path, bytes, length, error))
         return false;
 
-    g_auto(Inclusion) inclusion = { g_ptr_array_new_with_free_func(source_file_free),
-                                    g_array_new(FALSE, FALSE, sizeof(SourceLine)), ini_new(),
-                                    g_ptr_array_new_with_free_func(g_free), line_map_new() };
+    g_auto(Inclusion) inclusion = {
+        g_ptr_array_new_with_free_func(source_file_free), g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL),
+        g_array_new(FALSE, FALSE, sizeof(SourceLine)),    ini_new(),
+        g_ptr_array_new_with_free_func(g_free),           line_map_new()
+    };
     SourceFile *scenario = file_parse(&inclusion, path, *bytes, *length);
     if (!include_of(scenario))
         return true;

@@ -29,8 +29,10 @@ static bool file_parse(JoinFile *file, guint number, const char *const *override
     file->notes = faults_new_mapped(file->path, map);
     g_autofree char *text = ini_text(bytes, length, file->errors);
     Ini *ini = text ? ini_parse(text, strlen(text), file->errors) : NULL;
-    if (!ini)
-        return true; /* has_no_errors() reports why */
+    if (!ini) {
+        error_set(error, SIM_ERROR_SCENARIO, "%s", faults_at(file->errors, 0)->text);
+        return false;
+    }
 
     correct_file(ini, file->errors);
     file->lines = ini_lines(text);
