@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* chosen.ini, and the results from which `banyan plot` draws the front. */
-#include <glib/gstdio.h>
 #include <math.h>
 #include <string.h>
 
 #include "core/error.h"
+#include "core/path.h"
 #include "experiment/database/database.h"
 #include "experiment/meta.h"
 #include "experiment/numbering.h"
@@ -24,32 +24,40 @@ static bool has(const char *directory, const char *name)
     return g_file_test(path, G_FILE_TEST_EXISTS);
 }
 
-/* True if the results in `directory` come from the file of this question.  An answer is stored as the results of
- * chosen.ini, so its search has the name of that file. */
+/* An answer is stored as the results of chosen.ini.  Another command may have replaced them since the search. */
+static bool is_answer(sqlite3 *db, const char *directory)
+{
+    g_autofree char *chosen = g_build_filename(directory, CHOICE_FILE, NULL);
+    return has(directory, CHOICE_SEARCH "/" RESULTS) && update_may_be_of_file(db, chosen);
+}
+
+/* True if the results in `directory` come from the file of this question.  For an answer, its search names that file. */
 static bool is_of_question(const char *directory, const Question *question)
 {
     g_autofree char *search = g_build_filename(directory, CHOICE_SEARCH, NULL);
-    g_autoptr(sqlite3) db = database_read(has(search, RESULTS) ? search : directory, NULL);
-    return db && update_is_of_file(db, question->written->path);
+    g_autoptr(sqlite3) db = database_read(directory, NULL);
+    g_autoptr(sqlite3) of_search = db && is_answer(db, directory) ? database_read(search, NULL) : NULL;
+    return db && update_is_of_file(of_search ? of_search : db, question->written->path);
 }
 
 /* Returns what makes the content of `directory` too precious to move unasked, or NULL. */
 static const char *foreign_content(const char *directory)
 {
+    static const char of_others[] = "results that are not from choose";
     if (!has(directory, CHOICE_SEARCH "/" RESULTS))
-        return has(directory, RESULTS) || has(directory, CHOICE_FILE) ? "results that are not from choose" : NULL;
+        return has(directory, RESULTS) || has(directory, CHOICE_FILE) ? of_others : NULL;
 
-    g_autoptr(sqlite3) answer = database_read(directory, NULL);
-    return answer && !meta_is_of_this_version(answer) ? "the results of another version" : NULL;
+    g_autoptr(sqlite3) db = database_read(directory, NULL);
+    if (db && !is_answer(db, directory))
+        return of_others;
+    return db && !meta_is_of_this_version(db) ? "the results of another version" : NULL;
 }
 
 bool chosen_may_replace(const Experiment *experiment, const Question *question, GError **error)
 {
     const char *directory = experiment->directory;
     g_autofree char *chosen = g_build_filename(directory, CHOICE_FILE, NULL);
-    GStatBuf asked, written;
-    if (!g_stat(question->written->path, &asked) && !g_stat(chosen, &written) && asked.st_dev == written.st_dev &&
-        asked.st_ino == written.st_ino)
+    if (path_is_same_file(question->written->path, chosen))
         return error_set(error, SIM_ERROR_RESULT,
                          "%s is the question, and the answer would replace it; choose another "
                          "directory with -o",

@@ -55,6 +55,15 @@ def answers_of_others():
     equal((choose("other.ini", "--update").returncode, len(copies("r"))), (0, 2), "--update moves it")
 
 
+def results_that_replaced_an_answer():
+    choose(write("q.ini", QUESTION))
+    text("run", write("s.ini", STAR.replace("10 ms", "30 ms")), "-o", "r", "--update")
+    ends(choose("q.ini"), 2, "--update", "the search that is left does not make them an answer")
+
+    choose("q.ini", "--fresh")
+    equal([slowest(place) for place in copies("r")], [10, 30], "so --fresh moves them")
+
+
 def two_files(second):
     for name, scenario in ("x", STAR), ("y", second):
         os.mkdir(name)
@@ -85,6 +94,23 @@ def fresh_and_another_file():
         text("run", "y/s.ini", "--fresh")
     equal([slowest(place) for place in [*copies("results/s"), "results/s"]], [10, 30], "only its own results are gone")
     check([*copies("results/s")[0].rglob("*.svg")], "the figures of the other file are kept")
+
+
+def fresh_and_a_moved_file():
+    two_files(STAR.replace("10 ms", "30 ms"))
+    os.rename("x", "z")
+    text("run", "y/s.ini", "--fresh")
+    equal([slowest(place) for place in copies("results/s")], [10], "an equal name is no reason to delete")
+
+
+def fresh_and_joined_files():
+    for place, latency in ("x", "10 ms"), ("y", "30 ms"):
+        os.mkdir(place)
+        files = [write(f"{place}/{name}.ini", STAR.replace("10 ms", latency).replace("star", name))
+                 for name in ("star", "complete")]
+        for _ in range(2):
+            text("run", *files, "-o", "r", "--fresh")
+    equal([slowest(place) for place in copies("r")], [10], "joined files delete only their own results too")
 
 
 def a_copy_is_no_owner():
@@ -142,6 +168,7 @@ def leftovers_and_long_names():
 
 
 each_in_its_directory([earlier_answers, answers_of_others, an_interrupted_search_is_no_owner, fresh_and_another_file,
+                       results_that_replaced_an_answer, fresh_and_a_moved_file, fresh_and_joined_files,
                        a_copy_is_no_owner, a_refusal_moves_nothing, no_twins,
                        writers_take_turns, leftovers_and_long_names], [])
 end()
