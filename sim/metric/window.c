@@ -32,7 +32,7 @@ METRIC_TEXTS(names, { "delivery_ratio_since", METRIC_HEADING, "delivery ratio fr
              { "delivery_ratio_since_own", METRIC_HEADING, "delivery ratio from the row's first failure on" },
              { "latency_since_p99_ms", METRIC_HEADING, "latency from first failure, 99th percentile" })
 
-METRIC_TEXTS(names, { "delivery_ratio_since", METRIC_UNDEFINED_IF, "all receivers were down" },
+METRIC_TEXTS(names, { RATIOS, METRIC_UNDEFINED_IF, "all receivers were down" },
              { "latency_since_p99_ms", METRIC_UNDEFINED_IF, "nothing was delivered from the first failure on" })
 
 METRIC_TEXTS(names, { RATIOS, METRIC_MISSES, "deliveries missed from the first failure on" },
@@ -48,36 +48,42 @@ METRIC_CASES(names,
 
 METRIC_FACTS(names, { RATIOS, METRIC_OF_TRIALS }, { RATIOS, METRIC_OF_RECEIVERS })
 
-static void report_since(Report *out, uint64_t delivered, uint64_t expected, const Histogram *latency)
+/* If a failure leaves no receiver, the ratio is stored without a value. */
+static void report_window(Report *out, const char *name, WindowCounts counts)
 {
-    report_ratio(out, "delivery_ratio_since", (double)delivered, (double)expected);
-    if (latency->count)
-        report_value(out, "latency_since_p99_ms", histogram_quantile(latency, 0.99) / 1e6);
+    if (counts.expected)
+        report_ratio(out, name, (double)counts.delivered, (double)counts.expected);
+    else
+        report_value(out, name, NAN);
+}
+
+static void report_latency(Report *out, const Histogram *latency)
+{
+    report_value(out, "latency_since_p99_ms", latency->count ? histogram_quantile(latency, 0.99) / 1e6 : NAN);
 }
 
 static void deliveries(const Deliveries *part, Report *out)
 {
     if (part->since.applies) {
-        report_since(out, part->since.delivered, part->since.expected, &part->since_latency);
-        if (!part->since.expected)
-            report_value(out, "delivery_ratio_since", NAN);
-        if (!part->since_latency.count)
-            report_value(out, "latency_since_p99_ms", NAN);
+        report_window(out, "delivery_ratio_since", part->since);
+        report_latency(out, &part->since_latency);
     }
 
-    if (part->since_own.expected)
-        report_ratio(out, "delivery_ratio_since_own", (double)part->since_own.delivered,
-                     (double)part->since_own.expected);
+    if (part->since_own.has_begun)
+        report_window(out, "delivery_ratio_since_own", part->since_own);
     else if (part->since_own.applies)
         report_ratio(out, "delivery_ratio_since_own", (double)part->delivered, (double)part->expected);
 }
 
 static void report(const Observation *seen, Report *out)
 {
-    if (seen->window_start == SIM_NEVER)
-        report_since(out, seen->all.delivered, seen->all.expected, &seen->all.latency);
-    else if (seen->all.since.applies)
+    if (seen->window_start == SIM_NEVER) {
+        report_ratio(out, "delivery_ratio_since", (double)seen->all.delivered, (double)seen->all.expected);
+        if (seen->all.latency.count)
+            report_latency(out, &seen->all.latency);
+    } else if (seen->all.since.applies) {
         report_value(out, "window_start_s", (double)seen->window_start / SIM_S);
+    }
 }
 
 const Metric metric_window = {

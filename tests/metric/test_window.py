@@ -6,7 +6,7 @@ from pathlib import Path
 
 from by_hand import scenario
 from document_reader import markdown_tables
-from lab import banyan, end, equal, near, query, run, text
+from lab import banyan, end, equal, near, query, run, says, text
 
 # Node 1 has 12 descendants, so 26 of the other 38 receivers are still reached while it is down.
 TREE = "[overlay] kind = kary-tree; arity = 3; nodes = 40; [protocol] kind = tree; [record] deliveries = yes; " \
@@ -132,10 +132,23 @@ def goals():
           (False, round((100 * 27 + 10 * 38) / (100 * 39 + 10 * 38), 9)), "the whole stream must meet the goal too")
 
 
+def failure_without_receivers():
+    study = TREE + CRASH + "at = 100 s; " + GOAL + "[sweep] failure.c.nodes = 39, 1..39"
+    says(3, "from the first failure on has no value (no receiver)", "a crash of all receivers meets no goal", "run",
+         scenario(study), "-o", "all", "-j", 1)
+    says(0, "no receiver", "and `tune` does not prefer it", "tune", scenario(study), "-o", "tuned", "-j", 1)
+
+    short = "[workload v] kind = publish; publications = 5; "
+    file = Path(scenario(TREE + short + CRASH + "at = 100 s; " + GOAL))
+    file.write_text(file.read_text().replace("delivery_ratio", "delivery_ratio[workload.v]"))
+    equal(banyan("run", file, "-o", "short", "-j", 1).returncode, 0, "a workload that ends before the failure can")
+
+
 agrees_with_deliveries()
 start_of_window()
 interruption_of_sets()
 headline()
 cache()
 goals()
+failure_without_receivers()
 end()

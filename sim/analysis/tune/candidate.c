@@ -250,7 +250,7 @@ static void describe_goal(const Samples *samples, Candidate *setting, RowId row)
     setting->value.cut = is_lower_bound(samples, row, setting->goal);
     setting->in_all_runs = verdict;
 
-    const char *metric = setting->goal->metric;
+    const char *metric = verdict.metric;
     if (metric_is_delivery_latency(measure_find(metric)))
         metric = metric_cases(measure_find(metric))->share;
     setting->absence = setting->value.count ? NULL : absence_reason(samples, row.variant, row.point, metric);
