@@ -178,7 +178,9 @@ static bool prepare(const Experiment *experiment, Sensitivity *sensitivity, GErr
     sensitivity_judge(sensitivity, samples);
 
     g_autoptr(GPtrArray) remarks = remark_texts(samples);
-    g_ptr_array_extend_and_steal(remarks, absence_sentences(samples));
+    char *absence = absence_sentence(samples);
+    if (absence)
+        g_ptr_array_add(remarks, absence);
     print_notes(remarks, NULL);
 
     if (sensitivity->point != guess) {

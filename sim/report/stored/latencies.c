@@ -2,13 +2,12 @@
 #include "report/stored/latencies.h"
 
 #include <math.h>
-#include <string.h>
 
 #include "core/compare.h"
 #include "core/declared.h"
 #include "core/histogram_bucket.h"
 #include "report/stored/headline.h"
-#include "report/stored/query.h"
+#include "report/stored/unmeasured.h"
 #include "report/stored/work.h"
 
 /* Returns a percentile whose cases the ratio counts; NULL if there is none. */
@@ -16,8 +15,6 @@ static const char *percentile_of(const char *ratio)
 {
     if (g_str_equal(ratio, HEADLINE_SINCE))
         return HEADLINE_LATENCY;
-    if (g_str_equal(ratio, HEADLINE_OF_FAILURE))
-        return HEADLINE_FAILURE_LATENCY;
     if (g_str_equal(ratio, WORK_COMPLETED))
         return "completion_p50_ms";
     return g_str_equal(ratio, "delivery_ratio") ? "latency_p50_ms" : NULL;
@@ -47,9 +44,7 @@ bool latencies_match_ratio(const Samples *samples, const char *ratio)
 
 const char *latencies_ratio(const Samples *samples)
 {
-    if (latencies_are_stored(samples, headline_metric(samples)))
-        return headline_metric(samples);
-    return latencies_are_stored(samples, "delivery_ratio") ? "delivery_ratio" : NULL;
+    return latencies_are_stored(samples, headline_metric(samples)) ? headline_metric(samples) : NULL;
 }
 
 /* ---- shares and times ---- */
@@ -146,20 +141,7 @@ Paired latencies_race(const Samples *samples, const char *ratio, RowPair rows, d
     return percentile_race(samples, percentile_of(ratio), rows, share);
 }
 
-/* ---- catch-ups ---- */
-
-static bool has_earlier_runs(const Samples *samples)
-{
-    static const char sql[] = "SELECT DISTINCT ifnull(version, (SELECT value FROM meta WHERE key = 'version')) "
-                              "FROM run LEFT JOIN origin ON origin.run = run.id WHERE " QUERY_RUNS;
-    g_autoptr(sqlite3_stmt) row = query_of_runs(samples, sql, NULL);
-    while (sql_next(row))
-        if (strverscmp(query_text(row, 0), "2.1.0") < 0)
-            return true;
-    return false;
-}
-
 bool catch_ups_have_old_times(const Samples *samples)
 {
-    return samples_has_value(samples, "catch_up_mean_ms") && has_earlier_runs(samples);
+    return samples_has_value(samples, "catch_up_mean_ms") && results_predate(samples, "2.1.0");
 }

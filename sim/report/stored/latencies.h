@@ -1,21 +1,18 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The share of the expected deliveries that arrive within a time, from the stored histogram of each run.
  *
- * `ratio` selects the deliveries: it is "delivery_ratio", HEADLINE_SINCE or HEADLINE_OF_FAILURE, or
- * WORK_COMPLETED for calls and messages. */
+ * `ratio` selects the deliveries: it is "delivery_ratio" or HEADLINE_SINCE, or WORK_COMPLETED for calls and messages. */
 #pragma once
 #include "core/units.h"
 #include "report/stored/times.h"
 
-/* False if some run lacks the histogram.  Those from before 1.5.0 have none for HEADLINE_OF_FAILURE.  The other
- * functions need it to be true. */
+/* False if some run lacks the histogram.  The other functions need it to be true. */
 bool latencies_are_stored(const Samples *samples, const char *ratio);
 
 /* True if the histograms have the cases that the ratio counts, except catch-ups.  It may be any metric. */
 bool latencies_match_ratio(const Samples *samples, const char *ratio);
 
-/* The ratio by which rows are compared in time: headline_metric(), or else that of all publications; NULL if neither has
- * its histograms. */
+/* The ratio by which rows are compared in time: headline_metric(); NULL if the results lack its histograms. */
 const char *latencies_ratio(const Samples *samples);
 
 /* Returns a Sample for each run that has the ratio, sorted by replication.  With the limit SIM_NEVER, its value is the

@@ -169,8 +169,4 @@ void differences_explain_in_time(const DifferenceTable *content, const InTime *i
 
     table_note(table, "", "A missed delivery is never in time. The last column names %s at times between the columns.",
                has_test ? "only leads that are unlikely to be chance, also" : "the row that leads, also");
-    if (!g_str_equal(in_time->ratio, headline_metric(in_time->samples))) {
-        ResultNotice *note = table_note(table, "", "Runs from before 1.5.0 lack these shares for the failure alone.");
-        note->advice = g_strdup("To get them, run the scenario again with --update.");
-    }
 }

@@ -16,12 +16,15 @@ def screen(keys):
 for metric, op, value, is_marked in [
         ("latency_p99_ms", "le", "100 ms", True), ("latency_mean_ms", "le", "100 ms", True),
         ("latency_max_ms", "lt", "100 ms", True), ("percentile(30 %)", "le", "100 ms", True),
-        ("delivery_ratio", "ge", "99 %", True), ("within(100 ms)", "ge", "99 %", True),
+        ("delivery_ratio", "ge", "99 %", False), ("within(100 ms)", "ge", "99 %", True),
         ("delivery_ratio_before", "ge", "99 %", False), ("messages", "le", "1000", False)]:
     goal = f"[expect g] metric = {metric}; op = {op}; value = {value}; "
     said = screen(STREAM + CRASH + goal + "[variant receiver] [variant all] failure.f.nodes = 1..4; ")
-    equal([said.count(MARK), said.count('"g" leaves out')], [is_marked] * 2,
-          f"{metric}: only the dead stream is marked")
+    equal(said.count(MARK), is_marked, f"{metric}: only a goal that the dead stream meets is marked")
+
+said = screen(STREAM + CRASH + "[expect g] metric = latency_p99_ms; op = le; value = 100 ms; of = all; "
+              "[variant receiver] [variant all] failure.f.nodes = 1..4; ")
+equal(said.count('"g" leaves out'), 1, "an expectation without a verdict for each row gets a sentence")
 
 said = screen(STREAM + "[expect g] metric = within(100 ms); op = ge; value = 99 %; ")
 equal(said.count('The goal is at least 99 % for "delivered within 100 ms'), 1, "a share in time takes no article")

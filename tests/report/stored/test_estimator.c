@@ -178,7 +178,7 @@ static void rare_failures_need_more_runs(void)
         { "delivery_ratio: 10/10*5" MESH(0.01), 0 },
         { ALL MESH(0.0045), 3000 },
         { ALL MESH(0.01) DURING(0, 2), 0 },
-        { ALL MESH(0.01) DURING(1, 1), 1000 },
+        { ALL MESH(0.01) DURING(2, 0), 1000 },
         { ALL MESH(0.01) DURING(0, 1), 1000 },
         { "delivery_ratio: 10/10*5" MESH(0.02), 500 },
 
