@@ -98,16 +98,3 @@ void plot_choice_subscribers(GPtrArray *requests, Samples *samples)
     ask->y_axis.label = key < 0 ? NULL : "messages processed";
     ask->optional = true;
 }
-
-bool plot_misses_only_the_end(Samples *samples)
-{
-    if (!account_is_recorded(samples))
-        return false;
-
-    g_autoptr(GPtrArray) states = account_states(samples);
-    if (states->len != 2 || !g_str_equal(states->pdata[1], ACCOUNT_UNFINISHED))
-        return false;
-
-    g_autoptr(sqlite3_stmt) failure = query_new(samples, "SELECT 1 FROM event LIMIT 1", "");
-    return !query_next(samples, failure);
-}

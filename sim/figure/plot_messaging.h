@@ -22,6 +22,3 @@ void plot_choice_completed(GPtrArray *requests, Samples *samples);
 
 /* Adds the processed messages of each [consumer] section, if there are several and they get copies. */
 void plot_choice_subscribers(GPtrArray *requests, Samples *samples);
-
-/* True if no failure occurs, and all work that was not completed was still in progress at the end of its run. */
-bool plot_misses_only_the_end(Samples *samples);

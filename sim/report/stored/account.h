@@ -64,14 +64,3 @@ bool account_occurs(const Samples *samples, const char *metric);
 extern const char *const account_duplicates[];
 
 bool account_counts_duplicates(const char *metric);
-
-/* From the best to the worst. */
-typedef enum {
-    REST_NONE,        /* all were completed */
-    REST_IN_PROGRESS, /* it was being sent or processed when the run ended */
-    REST_WAITING,     /* the same, but some of it was still in a queue or on its way */
-    REST_FAILED,      /* some of it has failed, or the results do not tell */
-} AccountRest;
-
-/* What has become of the items that were not completed.  `sender` is NULL for the whole run. */
-AccountRest account_rest(const Samples *samples, guint variant, guint point, const char *sender);

@@ -99,7 +99,6 @@ static void calls_that_fail_win_no_lead(void)
 static void a_level_that_is_not_reached_gives_no_order(void)
 {
 #define RANDOM_ALL "; delivery_ratio: 10/10*5; histogram latency: " FIVE_TIMES("10e6*10")
-#define PLANNED "; work_planned: 10;"
     static const Described rows[] = {
         { ALL "row b" STOPS_AT(70, 10), "* Tail a reaches 99 % within 20.0 ms; b does not." },
         { ALL "row b" STOPS_AT(70, 10) PENDING, "* Tail a * b does not by the end." },
@@ -111,9 +110,6 @@ static void a_level_that_is_not_reached_gives_no_order(void)
         { "delivery_ratio: 99/100; histogram latency: 10e6*99" EXACT "row b" STOPS_AT(70, 10), "!*Reaching*" },
         { "[network]; loss = 1 %" RANDOM_ALL FOUR(x, RANDOM_ALL) "row y" RANDOM_ALL "row z" STOPS_AT(70, 10),
           "* 99 % for a, x1, x2, x3 and x4 in Tail.*" },
-        { PLANNED "completed_ratio: 9/10; work_completed: 9; work_unfinished: 1; row b" PLANNED
-                  "completed_ratio: 10/10",
-          "* a 90.0 %. The rest is still in progress.*" },
     };
     EACH_ROW (row, rows)
         check_description(row, describe_answer);
