@@ -141,6 +141,16 @@ def test_redefined_metrics():
                 names_no_cause(f"another value of {name} is one", "out")
 
 
+def test_latency_of_members_that_return():
+    """Before 2.1.0, the latency included the copies that came after a member had left and subscribed again."""
+    group = "group = g\n[group g]\nmembers = 1..29\nsession = exponential(2 s)\ndowntime = 10 ms\n"
+    run(write("s.ini", MESH + group), "-j1")
+    alter("out", version="2.0.0")
+    with sqlite3.connect("out/results.db") as db:
+        db.execute("UPDATE metric SET value = value + 1 WHERE name = 'latency_mean_ms'")
+    equal(banyan("why", "out", "-j1").returncode, 0, "another mean latency is no obstacle then")
+
+
 def test_source_that_was_down():
     """Before 2.1.0, the 29 receivers did not miss the two publications of the dead source."""
     run(write("s.ini", MESH + "[failure f]\nkind = crash\nnodes = 0\nat = 1500 ms\n"), "-j1")
@@ -292,6 +302,7 @@ def test_paths():
 
 test_why_of_a_release()
 test_redefined_metrics()
+test_latency_of_members_that_return()
 test_source_that_was_down()
 test_source_that_was_down_without_other_misses()
 test_turns_that_were_skipped()
