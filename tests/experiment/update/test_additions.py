@@ -72,6 +72,7 @@ def redefinitions():
 def unchanged_releases():
     for release in sorted(path.parent.name for path in RELEASED.glob("*/file")):
         unpack(release, release)
+        alter(release, "UPDATE meta SET value = '../file.ini' WHERE key = 'path'")
         done = banyan("run", write("file.ini", STAR), "-j", 1, "-o", release, "--fresh")
         check(done.returncode == 0 and not [*Path(release).glob("earlier/*/results.db")],
               f"{release}: its own definitions are no additions", done)
