@@ -125,7 +125,7 @@ def reasons():
     ends(banyan("run", "s.ini", "--seed", 2), 0, "earlier/1", "a renamed project keeps its file")
     os.mkdir("other")
     for command in ("compare",), PLOT:
-        ends(banyan(*command, write("other/s.ini", STAR)), 2, "two/s.ini",
+        ends(banyan(*command, write("other/s.ini", STAR + "[variant a]\n[variant b]\n")), 2, "two/s.ini",
              f"{command[0]} names the file of the results")
     os.chdir("..")
 
