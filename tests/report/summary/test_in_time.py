@@ -65,12 +65,12 @@ def earlier_release() -> None:
     """Five publications have four receivers, and five have three.  So 35 deliveries are expected."""
     study(CRASH + CHAIN_AND_STAR)
     with contextlib.closing(sqlite3.connect("out/results.db")) as db, db:
-        db.execute("DELETE FROM histogram WHERE name = 'latency_since' AND run = 2")
+        db.execute("DELETE FROM metric WHERE name = 'window_start_s'")
 
     found = exported()
     equal((found["metric"], found["limits_ms"], found["rows"][0]["shares"]),
           ("delivery_ratio", [20, 25, 30, 40], [20 / 35, 20 / 35, 25 / 35, 30 / 35]),
-          "if one run lacks the histogram of the failure, all publications count")
+          "if the results lack the window, all publications count")
     check("all publications" in text("compare", "out", "--details"), "and the title says so")
 
     with contextlib.closing(sqlite3.connect("out/results.db")) as db, db:
