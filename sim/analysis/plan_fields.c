@@ -10,21 +10,17 @@
 
 void plan_fields_scenario(Document *document, const Plan *plan, uint32_t point)
 {
-    uint32_t least = UINT32_MAX;
-    uint32_t most = 0;
-    for (uint32_t i = 0; plan->scenarios[i]; i++) {
-        if (point == PLAN_ALL_POINTS || i % plan->point_count == point) {
-            least = MIN(least, plan->scenarios[i]->nodes);
-            most = MAX(most, plan->scenarios[i]->nodes);
-        }
-    }
+    Range nodes = RANGE_EMPTY;
+    for (uint32_t i = 0; plan->scenarios[i]; i++)
+        if (point == PLAN_ALL_POINTS || i % plan->point_count == point)
+            range_add(&nodes, plan->scenarios[i]->nodes);
 
-    g_autofree char *from = measure_grouped(least);
-    g_autofree char *to = measure_grouped(most);
-    if (least < most)
+    g_autofree char *from = measure_grouped(nodes.min);
+    g_autofree char *to = measure_grouped(nodes.max);
+    if (nodes.min < nodes.max)
         document_field(document, "Scenario", "%s: %s to %s nodes", plan->title, from, to);
     else
-        document_field(document, "Scenario", "%s: %s node%s", plan->title, to, most == 1 ? "" : "s");
+        document_field(document, "Scenario", "%s: %s node%s", plan->title, to, nodes.max == 1 ? "" : "s");
 }
 
 void plan_fields_setup(Document *document, const Plan *plan, uint32_t point)

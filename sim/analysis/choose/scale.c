@@ -6,7 +6,6 @@
 #include <string.h>
 
 #include "core/error.h"
-#include "analysis/choose/goals.h"
 #include "report/judge/time_goal.h"
 #include "scenario/defaults/transport.h"
 #include "scenario/own/time_metrics.h"

@@ -8,7 +8,6 @@
 #include <math.h>
 #include <string.h>
 
-#include "analysis/sensitivity/sensitivity.h"
 #include "analysis/trial_samples.h"
 #include "core/declared.h"
 #include "core/plain.h"

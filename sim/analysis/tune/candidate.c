@@ -19,13 +19,6 @@ enum { LEAST_RUNS = 6 };
 /* A setting is tested after every round, and one false rejection is final.  So rejection needs a higher confidence. */
 #define CONFIDENCE_TO_DROP 0.999
 
-static Estimate candidate_mean(const Tuning *tuning, const Candidate *setting, const char *metric)
-{
-    if (!setting->has_row)
-        return (Estimate){ .value = NAN, .low = NAN, .high = NAN };
-    return samples_named(tuning->samples, setting->row.variant, setting->row.point, metric);
-}
-
 /* The runs that decide about a setting: those of its confirmation, or else of its search. */
 typedef struct {
     Samples *samples;
@@ -127,6 +120,7 @@ static bool decides(const Tuner *tuner, Candidate *setting, Evidence evidence, c
     Judgement judgement = goal_judge(tested, evidence.samples, evidence.row);
     CandidateState state = state_for(tuner, setting, evidence, &judgement);
     setting->unprovable |= is_unprovable(tuner, &judgement);
+    setting->has_exact_goal |= goal_is_exact(goal);
     setting->needs_bound |= goal_is_exact(&judgement.verdict.goal) && !judgement.verdict.judged.exact;
     setting->is_exact &= is_same_for_all_seeds(evidence.samples, &judgement.verdict);
     if (judgement.doubt == DOUBT_BOUND)
@@ -152,7 +146,7 @@ static void judge_goal(const Tuner *tuner, Candidate *setting, Evidence evidence
                       .op = EXPECT_GE,
                       .value = expectation_cases(goal->metric) };
     if (share && decides(tuner, setting, evidence, goal, &enough))
-        setting->cases = candidate_mean(tuning, setting, share);
+        setting->cases = samples_named(tuning->samples, setting->row.variant, setting->row.point, share);
 }
 
 const SweepKey *tuning_key(const Tuning *tuning)
@@ -169,9 +163,10 @@ const SweepValue *tuning_key_value(const Tuning *tuning, const Candidate *settin
 
 static Estimate cost_of(const Tuning *tuning, const Candidate *setting)
 {
-    if (!tuning->of_key)
-        return candidate_mean(tuning, setting, tuning->metric);
-    double value = tuning_key_value(tuning, setting)->value;
+    if (!tuning->of_key && setting->has_row)
+        return samples_named(tuning->samples, setting->row.variant, setting->row.point, tuning->metric);
+
+    double value = tuning->of_key ? tuning_key_value(tuning, setting)->value : NAN;
     return (Estimate){ .value = value, .low = value, .high = value, .count = setting->runs };
 }
 

@@ -51,7 +51,8 @@ typedef struct {
     bool overloaded;        /* by the rule of report/judge/overload.h, whatever its state */
     bool few_crashes;       /* it is not proven, because too few runs have sampled a crash */
     const char *absence;    /* why no run has a delivery to count (report/stored/absence.h); else NULL */
-    bool needs_bound;       /* it has a goal of exactly 0 or 100 % whose value may depend on chance */
+    bool has_exact_goal;    /* one of exactly 0 or 100 % */
+    bool needs_bound;       /* the value for such a goal may depend on chance */
     const Expect *cut_goal; /* an upper limit whose metric is only a lower bound; else NULL */
 } Candidate;
 

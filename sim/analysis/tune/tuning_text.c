@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The answer of `tune`, as a screen and as JSON. */
 #include <math.h>
-#include <string.h>
 
 #include "analysis/cells.h"
 #include "core/metric_text.h"
@@ -331,16 +330,6 @@ static void add_table(Document *document, const Tuning *tuning)
         document_note(document, "", "The table shows %u of %u settings; --format json lists all.", rows, tuning->count);
 }
 
-static bool has_exact_goal(const Tuning *tuning, const Candidate *setting)
-{
-    for (guint i = 0; i < tuning->plan->expects->len; i++) {
-        const Expect *goal = tuning->plan->expects->pdata[i];
-        if (goal_is_exact(goal) && expectation_applies(goal, tuning->plan, setting->variant, setting->point))
-            return true;
-    }
-    return false;
-}
-
 /* Names the last setting before the best for which the share of the cases decides. */
 static void add_cases(Document *document, const Tuning *tuning)
 {
@@ -536,7 +525,7 @@ char *tuning_json(const Tuning *tuning)
     add_setting(json, tuning, tuning->best, false);
     json_add(json, "runs: %t, minimize: %s, runner_up:", (gint64)tuning->runs, tuning->metric);
     add_setting(json, tuning, tuning->second, false);
-    if (tuning->best && has_exact_goal(tuning, tuning->best))
+    if (tuning->best && tuning->best->has_exact_goal)
         json_add(json, "miss_bound: %f", goal_miss_bound(tuning->best->runs));
 
     json_add(json, "settings: [");

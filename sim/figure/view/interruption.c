@@ -39,10 +39,9 @@ void plot_choice_interruption(GPtrArray *requests, Samples *samples, bool is_lis
         summary_distinct_rows(samples) > MOST_BY_DEFAULT || plot_is_requested(requests, "interruption"))
         return;
 
-    for (guint v = 0; v < samples->variants->len; v++)
-        for (guint p = 0; p < samples->points->len; p++)
-            if (!has_value(samples, v, p) || !affected_is_recorded(samples, v, p))
-                return;
+    FOR_ROWS (row, samples)
+        if (!has_value(samples, row.variant, row.point) || !affected_is_recorded(samples, row.variant, row.point))
+            return;
 
     PlotAsk *ask = plot_choice_add(requests, "interruption", plot_interruption, HEADLINE_INTERRUPTION, "time");
     ask->width = PLOT_TWO_COLUMNS;

@@ -25,14 +25,13 @@ static PlotCell cell_with_nearest_cost(const Samples *samples, const char *metri
 {
     PlotCell best = { 0 };
     double nearest = INFINITY;
-    for (guint v = 0; v < samples->variants->len; v++)
-        for (guint p = 0; p < samples->points->len; p++) {
-            double apart = fabs(samples_named(samples, v, p, metric).value - cost);
-            if (apart < nearest) {
-                nearest = apart;
-                best = (PlotCell){ .variant = v, .point = p };
-            }
+    FOR_ROWS (row, samples) {
+        double apart = fabs(samples_named(samples, row.variant, row.point, metric).value - cost);
+        if (apart < nearest) {
+            nearest = apart;
+            best = (PlotCell){ .variant = row.variant, .point = row.point };
         }
+    }
     return best;
 }
 

@@ -12,7 +12,6 @@
 #include "report/stored/headline.h"
 #include "report/stored/latencies.h"
 #include "report/stored/model_use.h"
-#include "report/stored/row_facts.h"
 #include "report/stored/work.h"
 
 /* ---- columns ---- */

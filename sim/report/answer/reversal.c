@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* An order that the answer quotes at one point can be the reverse at another. */
 #include "report/answer/quote_private.h"
-#include "report/format/layout.h"
 
 /* Returns the phrases (char *) of the points at which `behind` is proven to beat `ahead`. */
 static GPtrArray *points_of_reversal(const Overview *overview, const OverviewColumn *column, RowId ahead, RowId behind)

@@ -6,7 +6,6 @@
 #include "report/format/layout.h"
 #include "report/format/table.h"
 #include "report/stored/headline.h"
-#include "report/stored/latencies.h"
 #include "report/stored/row_facts.h"
 #include "report/stored/sweep_scope.h"
 

@@ -2,7 +2,6 @@
 #include "report/judge/time_goal.h"
 
 #include <math.h>
-#include <string.h>
 
 #include "core/declared.h"
 #include "core/metric_text.h"

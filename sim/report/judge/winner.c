@@ -1,8 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "report/judge/winner.h"
 
-#include <string.h>
-
 #include "core/metric_text.h"
 #include "report/judge/flaw.h"
 #include "report/judge/interruption_lead.h"
@@ -112,10 +110,9 @@ static bool lead_comes_from_fewer_cases(const Samples *samples, const char *metr
     if (measure_find(metric) != measure_find("latency_max_ms") || !measure_is_built_in(metric))
         return false;
 
-    const char *part = strchr(metric, '[');
-    g_autofree char *count = g_strconcat("deliveries", part, NULL), *tail = g_strconcat("latency_p99_ms", part, NULL);
+    const char *count = measure_of_same_part("deliveries", metric);
     double own = samples_value(samples, winner.variant, winner.point, count);
-    int p99 = samples_find(samples->metrics, tail);
+    int p99 = samples_find(samples->metrics, measure_of_same_part("latency_p99_ms", metric));
     if (p99 < 0 || own >= CAVEAT_FULL_COVERAGE * samples_value(samples, rival.variant, rival.point, count))
         return false;
 

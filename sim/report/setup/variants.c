@@ -6,7 +6,6 @@
  * show the names of their kinds. */
 #include <string.h>
 
-#include "experiment/database/database.h"
 #include "report/answer/answer.h"
 #include "report/setup/sentences.h"
 #include "report/setup/setup_sections.h"

@@ -2,7 +2,6 @@
 #include "report/stored/final_losses.h"
 
 #include <math.h>
-#include <string.h>
 
 #include "metric/final_loss.h"
 #include "report/stored/headline.h"
@@ -21,11 +20,11 @@ bool is_any_interruption(const char *metric)
 
 static double built_in_value(const RunsOfRow *run, const char *metric, const char *part)
 {
-    g_autofree char *name = g_strconcat(metric, part, NULL);
+    const char *name = measure_of_same_part(metric, part);
     return measure_is_built_in(metric) ? samples_named_at(run->samples, run->row, name, run->replication) : NAN;
 }
 
-/* `part` is a suffix such as "[nodes.far]", or NULL. */
+/* `part` is the interruption, of all nodes or of a set. */
 static void final_losses_add(FinalLosses *losses, const RunsOfRow *run, const char *part)
 {
     if (isnan(built_in_value(run, HEADLINE_INTERRUPTION, part)))
@@ -55,7 +54,7 @@ Unended unended_of_row(const Samples *samples, RowId row, const char *metric)
         RunsOfRow run = { samples, row, runs[i].replication };
         unended.runs += time_lacks_end(metric, run);
         if (is_any_interruption(metric))
-            final_losses_add(&unended.losses, &run, strchr(metric, '['));
+            final_losses_add(&unended.losses, &run, metric);
     }
     return unended;
 }

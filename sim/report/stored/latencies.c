@@ -57,12 +57,9 @@ GArray *latencies_within(const Samples *samples, const char *ratio, RowId row, S
 
 static double time_to(const RowTimes *times, double share)
 {
-    double expected = 0;
-    for (guint i = 0; i < times->cases->len; i++)
-        expected += g_array_index(times->cases, Sample, i).denominator;
-
+    double expected = sample_sums((const Sample *)(void *)times->cases->data, times->cases->len).denominator;
     double level = share * (expected / pooled_times_count(times->pool));
-    return level <= 1 + 1e-12 ? pooled_times_quantile(times->pool, level) : INFINITY;
+    return expected > 0 && level <= 1 + 1e-12 ? pooled_times_quantile(times->pool, level) : INFINITY;
 }
 
 double latencies_time_to(const Samples *samples, const char *ratio, RowId row, double share)

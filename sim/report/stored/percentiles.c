@@ -9,17 +9,12 @@
 #include "report/stored/times.h"
 #include "scenario/own/time_metrics.h"
 
-static bool are_equal(const Sample *runs, guint count)
-{
-    for (guint i = 1; i < count; i++)
-        if (runs[i].value != runs[0].value)
-            return false;
-    return true;
-}
-
 static bool runs_agree(const GArray *runs)
 {
-    return are_equal((const Sample *)(void *)runs->data, runs->len);
+    for (guint i = 1; i < runs->len; i++)
+        if (g_array_index(runs, Sample, i).value != g_array_index(runs, Sample, 0).value)
+            return false;
+    return true;
 }
 
 bool percentile_is_pooled(const Samples *samples, RowId row, const char *metric)
@@ -30,10 +25,11 @@ bool percentile_is_pooled(const Samples *samples, RowId row, const char *metric)
 
 bool percentile_is_mean(const Samples *samples, RowId row, const char *metric)
 {
-    guint count;
-    const Sample *runs = samples_of_named(samples, row, metric, &count);
-    return metric_text(measure_find(metric), METRIC_HISTOGRAM) && !are_equal(runs, count) &&
-           !percentile_is_pooled(samples, row, metric);
+    if (!metric_text(measure_find(metric), METRIC_HISTOGRAM) || percentile_is_pooled(samples, row, metric))
+        return false;
+
+    g_autoptr(GArray) runs = samples_runs(samples, row, metric);
+    return !runs_agree(runs);
 }
 
 /* The level among the arrivals of these runs.  It exceeds 1 if too many cases are missing. */

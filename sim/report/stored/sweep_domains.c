@@ -5,7 +5,6 @@
 
 #include "core/declared.h"
 #include "failure/domains.h"
-#include "registry.h"
 #include "registry/plugins.h"
 #include "report/format/layout.h"
 #include "report/format/table.h"

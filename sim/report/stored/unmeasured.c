@@ -85,11 +85,10 @@ char *unmeasured_reason(const Samples *samples, guint variant, guint point, cons
 char *unmeasured_message(const Samples *samples, const char *metric)
 {
     Lack least = LACKS_SECTION;
-    for (guint variant = 0; variant < samples->variants->len; variant++)
-        for (guint point = 0; point < samples->points->len && least < LACKS_RELEASE; point++) {
-            Lack lack = lack_of(samples, variant, point, metric);
-            least = MAX(least, lack);
-        }
+    FOR_ROWS (row, samples) {
+        Lack lack = least < LACKS_RELEASE ? lack_of(samples, row.variant, row.point, metric) : least;
+        least = MAX(least, lack);
+    }
 
     g_autofree char *name = error_text(metric);
     g_autofree char *reason = lack_text(least, name);
