@@ -104,6 +104,12 @@ says(2, "self.ini:2: ", "so is a file that includes itself",
      "check", write("self.ini", "[scenario]\ninclude = ./self.ini\n"))
 says(2, "lost.ini:2: [scenario] include: nowhere.ini", "and a missing file", "check",
      write("lost.ini", "[scenario]\ninclude = nowhere.ini\n"))
+check(banyan("check", "lost.ini").stderr.startswith("lost.ini:2: "), "nothing precedes such an error")
+write("odd.ini", "[firts]\n")
+said = banyan("check", write("both.ini", "[scenario]\ninclude = right.ini, odd.ini\n[secnod]\n")).stderr
+check("odd.ini:1: [firts]" in said and "both.ini:3: [secnod]" in said, "each unknown section has its own error", said)
+says(2, "bare.ini:1: [protocol] section missing", "an error without a line names the study", "check",
+     write("bare.ini", "[scenario]\ninclude = base.ini\n"))
 says(2, "write it in [scenario]", "--set cannot include", "check", "study.ini", "--set", "scenario.include=base.ini")
 
 # ---- results need no included file
