@@ -123,8 +123,7 @@ function showRun(box, run, chart) {
     const numbers = el(box, "div"), packets = el(box, "div", { class: "talk" });
     showTotals(numbers, run), showCurves(numbers, run);
     if (!chart) {
-        el(packets, "h3", {}, "No sequence chart");
-        el(packets, "p", { class: "soft" }, "No packet passes from one host to another in this run.");
+        el(packets, "p", { class: "small soft" }, "No packet passes from one host to another, so there is no sequence chart.");
         return null;
     }
 
