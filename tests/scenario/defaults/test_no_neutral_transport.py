@@ -113,6 +113,11 @@ error = ask("beside coded and UDP rows", BOTH, COMMON + STATIC + DYNAMIC + CODED
 check("'static'" in error and "'dynamic'" in error, "the error names the rows", error)
 check("coded" not in error and "udp" not in error and "[variant static]" in error, "and spares the others", error)
 
+study = COMMON + STATIC + "protocol.over = auto\n" + DYNAMIC + "[sweep]\nnetwork.loss = 1 %, 2 %\n"
+error = errors(write("auto.ini", study))["over"]
+check("'static'" in error and "'dynamic'" in error, "a variant stands for all its sweep points", error)
+check("auto" in error, "a written auto must go, since it would override the pasted line", error)
+
 ask("two files", BOTH, COMMON + STATIC + CUT, COMMON + DYNAMIC + CUT)
 
 ask("a plug-in", ["over"], (COMMON + STATIC + DYNAMIC + LOSS).replace("flood", "relay"),

@@ -125,6 +125,12 @@ for slow, fast, wanted in (("60 %", "40 %", "321 ms"), ("40 %", "60 %", "1 ms"))
     path = study(TRIANGLE, PLUMTREE, "latency = 50 ms\nclasses = classes.csv", "size = 10 kB")
     equal(supplied(path, "protocol.timeout1"), wanted, f"timeout1 if a class of {slow} has narrow downlinks")
 
+for classes, more, what in (("node 0, 4 Gbit/s, 4 Mbit/s\n100 %, 4 Gbit/s, 4 Gbit/s\n", "", "names one node"),
+                            ("100 %, 4 Gbit/s, 4 Mbit/s\n", FAST_HALF.replace("2..3", "1..2"), "loses most to a set")):
+    write("classes.csv", classes)
+    path = study(TRIANGLE, PLUMTREE, "latency = 50 ms\nclasses = classes.csv", "size = 10 kB", more)
+    equal(supplied(path, "protocol.timeout1"), "1 ms", f"a slow class does not count if it {what}")
+
 THIRDS = "".join(f"[nodes n{i}]\nmembers = {i}..{i}\nnetwork.download = 4 Mbit/s\n" for i in (0, 1))
 equal(supplied(study(TRIANGLE, PLUMTREE, workload="size = 10 kB", more=THIRDS), "protocol.timeout1"), "321 ms",
       "the shares of several slow sets add up")
