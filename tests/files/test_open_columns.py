@@ -26,6 +26,11 @@ for source in "FILE", "table(FILE, outage_start = start, outage_end = end)":
 shown = " ".join(text("topology", "table(t.json, node = none)").split())
 check("a trace of 1 node" in shown and "up 70 %" in shown, "the log of one node", shown)
 
+UNIX_TIMES = "state,start,end\ndown,1700000100,1700000160\ndown,1700004000,1700004900\n"
+says(2, "node = none", "topology takes no outages for links", "topology", write("t.csv", UNIX_TIMES))
+LONG_NUMBERS = "road,start,end\nA1,1700000100,1700000160\nA2,1700000160,1700004900\n"
+says(0, "3 nodes, 2 links", "nodes can have long numbers", "topology", write("t.csv", LONG_NUMBERS))
+
 for what, content, use, question in [
     ("a rank is no weight", "name,rank\na,1\nb,2\nc,3\n", "[overlay] weights = FILE", "weight = COLUMN"),
     ("a height is no longitude", "name,lat,height\na,1,9\nb,2,8\n", PAIR + "cities(FILE)", "longitude = COLUMN"),
