@@ -105,7 +105,7 @@ for recovery, expected in ("", [100, 0, 0]), ("recover-after = 4 s\n", [100, 0, 
     equal([y for x in (5.1, 11.1, 17.1) for (start, y), (stop, _) in stairs if start < x < stop], expected,
           "the curve is at 0 while the source is down")
     check("do not count" not in caption("time"), "and its caption does not deny this", caption("time"))
-    check("time" not in files([text("plot", "out")]), "a pipe gets no further path")
+    check("time" in files([text("plot", "out")]), "a pipe lists this curve too")
 
 study(SOURCE.replace("9500 ms", "uniform(5 s, 15 s)") + "recover-after = 2 s\n", replications=3)
 equal(files(on_terminal())[0], "interruption", "also if the source crashes at random times")
