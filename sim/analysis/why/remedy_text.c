@@ -216,10 +216,9 @@ static void add_helpful(Document *document, const MissTable *table, const MissCo
     if (column->remedies->runs < column->replications->len) {
         g_autofree char *runs = why_first_runs_text(column->remedies->runs, column->replications->len);
         document_line(document, "%s", runs);
-    } else {
-        add_early_stop(document, column->remedies);
     }
 
+    add_early_stop(document, column->remedies);
     add_scope(document, column->remedies, question);
     document_table(document, NULL, remedy_table(table, column));
     for (guint i = 0; i < column->remedies->helpful->len; i++)
