@@ -27,6 +27,6 @@ recover-after = 15 s
 
 screen = " ".join(text("why", LARGE, "-j1").split())
 limited = re.search(r"only the first (\d+) of the 400 runs", screen)
-check(limited and f"clear after 25 of the {limited[1]} runs" in screen, "an early stop is told beside the limit", screen)
+check(limited and f"clear after 25 of the {limited[1]} runs" in screen, "the screen has both numbers", screen)
 
 end()
