@@ -26,9 +26,7 @@ static int by_start(gconstpointer a, gconstpointer b)
 {
     const TraceInterval *one = *(TraceInterval *const *)a;
     const TraceInterval *other = *(TraceInterval *const *)b;
-    if (one->start != other->start)
-        return one->start < other->start ? -1 : 1;
-    return (other->end == SIM_NEVER) - (one->end == SIM_NEVER);
+    return COMPARE(one->start, other->start) ?: (other->end == SIM_NEVER) - (one->end == SIM_NEVER);
 }
 
 /* The same for the other direction of time. */
@@ -36,9 +34,7 @@ static int by_end(gconstpointer a, gconstpointer b)
 {
     const TraceInterval *one = *(TraceInterval *const *)a;
     const TraceInterval *other = *(TraceInterval *const *)b;
-    if (one->end != other->end)
-        return one->end < other->end ? -1 : 1;
-    return (one->start == TRACE_BEFORE) - (other->start == TRACE_BEFORE);
+    return COMPARE(one->end, other->end) ?: (one->start == TRACE_BEFORE) - (other->start == TRACE_BEFORE);
 }
 
 /* The nearest limits of a node's other intervals. */

@@ -66,14 +66,12 @@ void plot_choice_waiting_calls(GPtrArray *requests, Samples *samples, bool is_li
 static GPtrArray *metrics_of_consumers(const Samples *samples)
 {
     GPtrArray *metrics = g_ptr_array_new();
-    for (guint v = 0; v < samples->variants->len; v++) {
-        for (guint p = 0; p < samples->points->len; p++) {
-            g_autoptr(GPtrArray) consumers = account_consumers(samples, v, p);
-            for (guint i = 0; consumers->len > 1 && i < consumers->len; i++) {
-                gpointer metric = (gpointer)account_metric(ACCOUNT_PROCESSED, consumers->pdata[i]);
-                if (!g_ptr_array_find(metrics, metric, NULL))
-                    g_ptr_array_add(metrics, metric);
-            }
+    FOR_ROWS (row, samples) {
+        g_autoptr(GPtrArray) consumers = account_consumers(samples, row.variant, row.point);
+        for (guint i = 0; consumers->len > 1 && i < consumers->len; i++) {
+            gpointer metric = (gpointer)account_metric(ACCOUNT_PROCESSED, consumers->pdata[i]);
+            if (!g_ptr_array_find(metrics, metric, NULL))
+                g_ptr_array_add(metrics, metric);
         }
     }
     return metrics;

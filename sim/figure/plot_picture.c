@@ -5,6 +5,7 @@
 #include <stdlib.h>
 
 #include "core/compare.h"
+#include "graph/edges.h"
 #include "graph/layout.h"
 #include "figure/frame/axis.h"
 
@@ -36,18 +37,15 @@ int picture_links_compare(const void *x, const void *y)
 
 Graph *plot_picture_graph(const Picture *picture)
 {
-    guint count = 0, most = MAX(picture->links->len, picture->nodes);
-    g_autofree NodeId *a = g_new0(NodeId, most), *b = g_new0(NodeId, most);
-    for (; count < picture->links->len; count++) {
-        a[count] = g_array_index(picture->links, PictureLink, count).a;
-        b[count] = g_array_index(picture->links, PictureLink, count).b;
+    Edges edges = { 0 };
+    for (guint i = 0; i < picture->links->len; i++) {
+        const PictureLink *link = &g_array_index(picture->links, PictureLink, i);
+        edges_add(&edges, link->a, link->b);
     }
-    for (guint i = 0; i < picture->nodes && !picture->links->len; i++) {
-        if (picture->node[i].sender == NODE_NONE) continue;
-        a[count] = i;
-        b[count++] = picture->node[i].sender;
-    }
-    return graph_new(picture->nodes, a, b, count);
+
+    for (guint i = 0; i < picture->nodes && !picture->links->len; i++)
+        if (picture->node[i].sender != NODE_NONE) edges_add(&edges, i, picture->node[i].sender);
+    return edges_graph(&edges, picture->nodes);
 }
 
 static bool add_first_copies(Picture *picture)

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "figure/plot_roles.h"
+#include "core/compare.h"
 #include "failure/targets.h"
 #include "report/stored/sweep_domains.h"
 #include "report/stored/sweep_scope.h"
@@ -773,13 +774,8 @@ static void limit(const RoleAssignment *assignment, Role role, guint most)
 static int by_place(gconstpointer a, gconstpointer b, gpointer data)
 {
     const PlotCell *x = a, *y = b;
-    if (x->panel != y->panel)
-        return x->panel < y->panel ? -1 : 1;
-    if (x->curve != y->curve)
-        return x->curve < y->curve ? -1 : 1;
-    if (x->x != y->x)
-        return x->x < y->x ? -1 : 1;
-    return (int)place_on_axis(data, x) - (int)place_on_axis(data, y);
+    int order = COMPARE(x->panel, y->panel) ?: COMPARE(x->curve, y->curve) ?: COMPARE(x->x, y->x);
+    return order ?: (int)place_on_axis(data, x) - (int)place_on_axis(data, y);
 }
 
 /* True if several metrics are the same one for different sections, such as two consumers. */

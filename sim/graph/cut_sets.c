@@ -306,8 +306,7 @@ static GArray *with_best_cut(Finder *finder, GArray *elements, const GArray *cut
             continue;
 
         most = harm;
-        if (best)
-            g_array_unref(best);
+        g_clear_pointer(&best, g_array_unref);
         best = g_steal_pointer(&both);
     }
     return best;

@@ -78,9 +78,7 @@ SimTime limit_copies(const PreviewedPublication *publication, uint32_t m, double
 static int by_source(const void *a, const void *b)
 {
     const PreviewedPublication *x = a, *y = b;
-    if (x->source != y->source)
-        return x->source < y->source ? -1 : 1;
-    return (x->group > y->group) - (x->group < y->group);
+    return COMPARE(x->source, y->source) ?: COMPARE(x->group, y->group);
 }
 
 /* Fills `sorted` with bound 1 for the receivers of a publication, in ascending order.  Returns their number. */

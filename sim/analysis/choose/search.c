@@ -13,6 +13,8 @@
 #include <math.h>
 #include <string.h>
 
+#include "core/compare.h"
+
 enum { PASSES = 3, TRAIL_MOST = 32, SEEDS_MOST = SEARCH_SEEDS + SEARCH_CONFIRMATIONS };
 
 /* Further runs of a finalist.  Their number doubles until the result is clear. */
@@ -331,9 +333,7 @@ static bool reject(Standing *standing, GPtrArray *runs)
 static gint by_load(gconstpointer a, gconstpointer b)
 {
     const MeasuredRun *x = *(const MeasuredRun *const *)a, *y = *(const MeasuredRun *const *)b;
-    if (x->overloaded != y->overloaded)
-        return x->overloaded ? -1 : 1;
-    return (x->use < y->use) - (x->use > y->use);
+    return COMPARE(y->overloaded, x->overloaded) ?: COMPARE(y->use, x->use);
 }
 
 /* A utilization above 100 % can come from a queue that fills once, or from an overload that is slight or needs certain

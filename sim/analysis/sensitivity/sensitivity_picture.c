@@ -110,11 +110,10 @@ static PlotAxis axis_for(const Chart *chart, const char *metric)
     extent_add(&extent, raw.least * axis.scale.factor);
     extent_add(&extent, raw.most * axis.scale.factor);
 
-    g_autoptr(PlotSheet) unused = plot_sheet_new("canvas.gp", 0, 0, "");
     if (axis.is_share && extent.least > SHARE_ZOOM_FROM && extent.most <= 100)
-        axis_span(&axis, 10 * ceil(extent.least / 10 - 1), 100, false, &extent, unused, chart->samples);
+        axis_span(&axis, 10 * ceil(extent.least / 10 - 1), 100, false, &extent, NULL, chart->samples);
     else
-        axis_fit(&axis, &extent, extent.most > LOG_SCALE_RATIO * extent.least, unused, chart->samples);
+        axis_fit(&axis, &extent, extent.most > LOG_SCALE_RATIO * extent.least, NULL, chart->samples);
     axis_name_scale(&axis);
     return axis;
 }

@@ -101,9 +101,8 @@ static void add_states(Document *document, const Shortfall *shortfall, const Sho
 
 static void add_drops(Document *document, const Shortfall *shortfall, const ShortfallRow *row)
 {
-    g_autoptr(Table) table = table_new("");
-    table_column(table, 'l', "what happened", "");
-    table_column(table, 'r', "number", "");
+    g_autoptr(Table) table = table_new("lr");
+    table_row(table, "what happened", "number", NULL);
     for (guint i = 0; i < shortfall->drops->len; i++) {
         double count = shortfall_count(shortfall, row, shortfall->drops->pdata[i], NULL);
         if (count > 0) {

@@ -179,10 +179,8 @@ static TimePart longest_take(double *parts)
 
 static Table *part_table(const Late *late)
 {
-    Table *table = table_new("");
-    table_column(table, 'l', "component", "");
-    table_column(table, 'r', "all deliveries", "");
-    table_column(table, 'r', "the slowest", "");
+    Table *table = table_new("lrr");
+    table_row(table, "component", "all deliveries", "the slowest", NULL);
 
     double left[TIME_PARTS];
     for (TimePart part = 0; part < TIME_PARTS; part++)

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "core/compare.h"
 #include "report/format/table.h"
 #include "scenario/advice.h"
 #include "scenario/defaults/transport.h"
@@ -155,21 +156,14 @@ static gint by_publication(gconstpointer a, gconstpointer b)
 {
     const DeliveryRow *x = a, *y = b;
     int workload = x->workload == y->workload ? 0 : strcmp(x->workload, y->workload);
-    if (workload)
-        return workload;
-    if (x->publication != y->publication)
-        return x->publication < y->publication ? -1 : 1;
-    if (x->delivered != y->delivered)
-        return x->delivered < y->delivered ? -1 : 1;
-    return (x->hops > y->hops) - (x->hops < y->hops);
+    int order = workload ?: COMPARE(x->publication, y->publication);
+    return order ?: COMPARE(x->delivered, y->delivered) ?: COMPARE(x->hops, y->hops);
 }
 
 static gint by_load(gconstpointer a, gconstpointer b)
 {
     const Load *x = *(Load *const *)a, *y = *(Load *const *)b;
-    if (x->load != y->load)
-        return x->load > y->load ? -1 : 1;
-    return (x->key > y->key) - (x->key < y->key);
+    return COMPARE(y->load, x->load) ?: COMPARE(x->key, y->key);
 }
 
 /* Returns an array of Load *: how many deliveries passed each node or link, or entered each domain. */

@@ -11,11 +11,11 @@
 #include "report/stored/headline.h"
 #include "scenario/node_names.h"
 
-static void add_node(GString *text, const Worst *worst, NodeId node)
+/* Free the text. */
+static char *node_text(const Worst *worst, NodeId node)
 {
     const char *name = g_array_index(worst->result->nodes, NodeRow, node).name;
-    g_autofree char *clean = name ? table_clean(name) : g_strdup_printf("%u", node);
-    g_string_append(text, clean);
+    return name ? table_clean(name) : g_strdup_printf("%u", node);
 }
 
 /* ---- the screen ---- */
@@ -35,13 +35,11 @@ static char *spots_text(const WorstAnswer *answer, const Worst *worst)
 
     GString *text = g_string_append_c(g_string_new(spots_noun(answer)), ' ');
     for (uint32_t i = 0; i < answer->size; i++) {
-        if (i)
-            g_string_append(text, ", ");
-        add_node(text, worst, worst->spots[i].a);
-        if (answer->links) {
-            g_string_append(text, "–");
-            add_node(text, worst, worst->spots[i].b);
-        }
+        g_autofree char *a = node_text(worst, worst->spots[i].a);
+        g_autofree char *b = answer->links ? node_text(worst, worst->spots[i].b) : NULL;
+        g_string_append_printf(text, "%s%s", i ? ", " : "", a);
+        if (b)
+            g_string_append_printf(text, "–%s", b);
     }
     return g_string_free(text, FALSE);
 }
@@ -281,9 +279,8 @@ static void add_variant(JsonBuilder *json, const WorstAnswer *answer, uint32_t v
     if (!answer->links && g_array_index(worst->result->nodes, NodeRow, 0).name) {
         json_add(json, "names: [");
         for (guint i = 0; i < worst->victims->len; i++) {
-            g_autoptr(GString) name = g_string_new("");
-            add_node(name, worst, g_array_index(worst->victims, NodeId, i));
-            json_add(json, "%s", name->str);
+            g_autofree char *name = node_text(worst, g_array_index(worst->victims, NodeId, i));
+            json_add(json, "%s", name);
         }
         json_add(json, "]");
     }

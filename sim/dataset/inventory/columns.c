@@ -2,6 +2,7 @@
 /* Makes the table of an inventory: one row per host, with its own, nested and inherited values, and its groups. */
 #include <string.h>
 
+#include "core/compare.h"
 #include "core/spelling.h"
 #include "dataset/inventory/host_range.h"
 #include "dataset/inventory/inventory_private.h"
@@ -297,11 +298,7 @@ static int by_precedence(gconstpointer a, gconstpointer b)
 {
     const Scope *x = *(Scope *const *)a;
     const Scope *y = *(Scope *const *)b;
-    if (x->depth != y->depth)
-        return x->depth < y->depth ? -1 : 1;
-    if (x->priority != y->priority)
-        return x->priority < y->priority ? -1 : 1;
-    return g_strcmp0(x->name, y->name);
+    return COMPARE(x->depth, y->depth) ?: COMPARE(x->priority, y->priority) ?: g_strcmp0(x->name, y->name);
 }
 
 /* A breadth-first search for all scopes of a row.  The one whose values win comes last. */
@@ -417,7 +414,7 @@ static int by_size(gconstpointer a, gconstpointer b)
 {
     guint x = (*(Group *const *)a)->size;
     guint y = (*(Group *const *)b)->size;
-    return (x < y) - (x > y);
+    return COMPARE(y, x);
 }
 
 static void add_own_columns(Builder *builder)

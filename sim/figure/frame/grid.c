@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "figure/frame/grid.h"
 
+#include "core/compare.h"
+
 #define WIDTH_MIN 19.0          /* least width of a panel, mm */
 #define ALIGNED 11.5            /* least room for the numbers left of aligned panels, mm */
 #define HEIGHT_MIN 11.0         /* least height of a panel, mm */
@@ -51,11 +53,6 @@ typedef struct {
     const char *text;
     int colour;
 } Annotation;
-
-static guint guide_count(const Grid *grid)
-{
-    return grid->guides ? grid->guides->len : 0;
-}
 
 static const FrameGuide *guide_at(const Grid *grid, guint i)
 {
@@ -127,7 +124,7 @@ static void choose_ends(GridLayout *layout)
         FrameName name = with_arrow(grid, g_array_index(grid->names, FrameName, i));
         g_array_append_val(layout->ends, name);
     }
-    for (guint i = 0; layout->guides_at_ends && i < guide_count(grid); i++)
+    for (guint i = 0; layout->guides_at_ends && i < grid->guides->len; i++)
         for (guint panel = grid->column ? 0 : last; panel <= last && !guide_at(grid, i)->vertical; panel++) {
             FrameName name = { guide_at(grid, i)->text, FRAME_INK, guide_at(grid, i)->at, panel };
             g_array_append_val(layout->ends, name);
@@ -184,8 +181,7 @@ static void divide_width(GridLayout *layout)
 
 static int by_place(gconstpointer a, gconstpointer b)
 {
-    double x = ((const Annotation *)a)->at, y = ((const Annotation *)b)->at;
-    return (x > y) - (x < y);
+    return COMPARE(((const Annotation *)a)->at, ((const Annotation *)b)->at);
 }
 
 /* Returns the names of the failures and of the vertical guides, from left to right (an array of Annotation). */
@@ -198,7 +194,7 @@ static GArray *annotations_of(const Grid *grid)
                             &(Annotation){ (failure->from + failure->until) / 2, failure->text, FRAME_DOWN }, 1);
     }
 
-    for (guint i = 0; i < guide_count(grid); i++)
+    for (guint i = 0; i < grid->guides->len; i++)
         if (guide_at(grid, i)->vertical)
             g_array_append_vals(annotations, &(Annotation){ guide_at(grid, i)->at, guide_at(grid, i)->text, FRAME_INK },
                                 1);
@@ -236,7 +232,7 @@ static double write_legend(const GridLayout *layout, double top, bool annotated)
     g_autoptr(GArray) names = g_array_new(FALSE, FALSE, sizeof(FrameName));
     if (!layout->at_ends)
         g_array_append_vals(names, grid->names->data, grid->names->len);
-    for (guint i = 0; i < guide_count(grid); i++) {
+    for (guint i = 0; i < grid->guides->len; i++) {
         const FrameGuide *guide = guide_at(grid, i);
         FrameName name = { .text = guide->text, .look = guide->floor ? FRAME_SOFT : FRAME_DASHED };
         if (guide->vertical ? !annotated : !layout->guides_at_ends && !grid->named_points)
@@ -322,11 +318,11 @@ static bool write_panels(const GridLayout *layout, double top)
         frame_text(sheet, box.left, box.top - TITLE_GAP - frame_height(panel->title, box.width), box.width, FRAME_LEFT,
                    panel->colour, panel->title);
 
-        for (guint g = 0; g < guide_count(grid); g++)
+        for (guint g = 0; g < grid->guides->len; g++)
             frame_guide(sheet, &box, guide_at(grid, g)->vertical ? grid->x : grid->y, guide_at(grid, g));
 
         g_autoptr(GArray) ends = ends_of(layout, i);
-        if (grid->points && !grid_fill_panel(sheet, grid, panel, &box, ends))
+        if (!grid_fill_panel(sheet, grid, panel, &box, ends))
             complete = false;
 
         if (!grid->column || i + 1 == grid->panels->len)

@@ -46,8 +46,8 @@ typedef struct {
     GArray *panels;        /* array of GridPanel */
     GArray *names;         /* array of FrameName; `end` is the last value in the last panel, or NaN */
     GArray *failures;      /* array of GridFailure, or NULL */
-    GArray *guides;        /* array of FrameGuide, or NULL */
-    GArray *points;        /* array of GridPoint, or NULL */
+    GArray *guides;        /* array of FrameGuide */
+    GArray *points;        /* array of GridPoint */
     GArray *table;         /* array of GridRow for a corner, the headings first; or NULL */
     bool lines, marks;     /* the curves have lines; they have marks */
     bool named_points;     /* points have names; those of horizontal guides then also stand inside the panel */

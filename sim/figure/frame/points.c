@@ -113,7 +113,7 @@ static GArray *spots_of(LabelPlacer *placer, PlotSheet *sheet, const Grid *grid,
 
 static void add_guides(LabelPlacer *placer, const Grid *grid, const FrameBox *box)
 {
-    for (guint i = 0; grid->guides && i < grid->guides->len; i++) {
+    for (guint i = 0; i < grid->guides->len; i++) {
         const FrameGuide *guide = &g_array_index(grid->guides, FrameGuide, i);
         double x = x_of(grid, box, guide->at), y = y_of(grid, box, guide->at);
         if (guide->vertical)
@@ -125,7 +125,7 @@ static void add_guides(LabelPlacer *placer, const Grid *grid, const FrameBox *bo
 
 static void name_guides(LabelPlacer *placer, const Grid *grid, const FrameBox *box)
 {
-    for (guint i = 0; grid->named_points && grid->guides && i < grid->guides->len; i++) {
+    for (guint i = 0; grid->named_points && i < grid->guides->len; i++) {
         const FrameGuide *guide = &g_array_index(grid->guides, FrameGuide, i);
         double y = y_of(grid, box, guide->at);
         int colour = guide->floor ? FRAME_SOFT : FRAME_INK;

@@ -24,9 +24,9 @@ Quantity over_runs_quantity(const char *text)
 
 EmpiricalValues over_runs_read(const Samples *samples, const PlotCell *cell, const Quantity *quantity)
 {
-    int metric = samples_find(samples->metrics, plot_cell_name(cell, quantity->like));
-    guint count = 0;
-    const Sample *runs = metric < 0 ? NULL : samples_of(samples, cell->variant, cell->point, (guint)metric, &count);
+    RowId row = { cell->variant, cell->point };
+    guint count;
+    const Sample *runs = samples_of_named(samples, row, plot_cell_name(cell, quantity->like), &count);
 
     GArray *steps = g_array_new(FALSE, FALSE, sizeof(EmpiricalStep));
     for (guint i = 0; i < count; i++) {

@@ -10,8 +10,7 @@ static void notice_free(gpointer data)
     g_free(notice->text);
     g_free(notice->advice);
     g_free(notice->prose);
-    if (notice->columns)
-        g_ptr_array_unref(notice->columns);
+    g_clear_pointer(&notice->columns, g_ptr_array_unref);
     g_free(notice);
 }
 

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "core/compare.h"
 #include "core/error.h"
 #include "report/format/layout.h"
 #include "report/judge/advised_keys.h"
@@ -144,9 +145,7 @@ static void causes_add(Causes *causes, const Remark *remark)
 static gint by_importance(gconstpointer a, gconstpointer b)
 {
     const Cause *x = *(const Cause *const *)a, *y = *(const Cause *const *)b;
-    if (x->is_warning != y->is_warning)
-        return x->is_warning ? -1 : 1;
-    return (x->total < y->total) - (x->total > y->total);
+    return COMPARE(y->is_warning, x->is_warning) ?: COMPARE(y->total, x->total);
 }
 
 /* `scope` names the affected runs, and `origin` precedes the quotation.  `advice_setting` says where the advice comes

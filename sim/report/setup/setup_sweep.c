@@ -37,6 +37,14 @@ static char *phrase_of_choice(const Param *param, const char *value,
     return NULL;
 }
 
+/* The phrase of a choice, or else its contrast; NULL for other keys. */
+static char *words_of_choice(const Param *param, const char *value)
+{
+    if (param->type != PARAM_CHOICE)
+        return NULL;
+    return phrase_of_choice(param, value, key_phrase) ?: phrase_of_choice(param, value, key_contrast);
+}
+
 /* Returns NULL if the value needs no explanation, or has none. */
 static char *explain_value(const Section *section, const Param *param, const char *value)
 {
@@ -46,12 +54,7 @@ static char *explain_value(const Section *section, const Param *param, const cha
         return phrase || !kind ? phrase : g_strdup(kind->summary);
     }
 
-    char *text = NULL;
-    if (param->type == PARAM_CHOICE)
-        text = phrase_of_choice(param, value, key_phrase);
-    if (param->type == PARAM_CHOICE && !text)
-        text = phrase_of_choice(param, value, key_contrast);
-    return text ? text : value_meaning(param, value);
+    return words_of_choice(param, value) ?: value_meaning(param, value);
 }
 
 /* Adds the line "NAME: TEXT" unless `lines` has it.  Takes `text`, which may be NULL. */
@@ -60,13 +63,6 @@ static void add_line(GPtrArray *lines, const char *name, char *text)
     if (text)
         texts_add_once(lines, g_strconcat(name, ": ", text, NULL));
     g_free(text);
-}
-
-static bool has_own_phrase(const Param *param, const char *value)
-{
-    g_autofree char *phrase = phrase_of_choice(param, value, key_phrase);
-    g_autofree char *contrast = phrase_of_choice(param, value, key_contrast);
-    return param->type == PARAM_CHOICE && (phrase || contrast);
 }
 
 /* The help of a switch says what holds if it is on.  A help that only repeats the heading is left out. */
@@ -104,10 +100,11 @@ static void explain_in_row(GPtrArray *lines, const Ini *settings, const char *ti
     /* On the terminal, a heading that is a standard term needs no definition. */
     bool is_clear = is_brief && param->type != PARAM_BOOL &&
                     key_term(section->kind, settings_value(settings, title, "kind"), key) != NULL;
+    g_autofree char *own_phrase = words_of_choice(param, value);
     bool is_rate = key_is(param, KEY_TAKES_RATE) && arrivals_text_is_rate(value);
     if (is_rate && param->type == PARAM_DURATION_LAW)
         add_line(lines, heading, g_strdup("mean rate of random arrivals (a Poisson process)"));
-    else if (!is_rate && !is_kind && !is_clear && !has_own_phrase(param, value))
+    else if (!is_rate && !is_kind && !is_clear && !own_phrase)
         add_meaning(lines, heading, param);
 
     g_autofree char *name = g_strdup_printf("%s \"%s\"", heading, value);

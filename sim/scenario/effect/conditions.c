@@ -182,12 +182,9 @@ char *setting_text(Setting setting)
         return is_set(setting) ? g_path_get_basename(*(char *const *)setting.field) : NULL;
     if (is_rate(setting))
         return rate_of(arrivals_rate(setting.field));
-    if (type == PARAM_DURATION_LAW && is_random(setting)) {
-        g_autofree char *mean = time_of(rounded_mean(setting.field));
-        return g_strconcat(mean, " on average", NULL);
-    }
-    if (type == PARAM_SIZE_LAW && is_random(setting)) {
-        g_autofree char *mean = size_of(round(distribution_mean(setting.field)));
+    if ((type == PARAM_DURATION_LAW || type == PARAM_SIZE_LAW) && is_random(setting)) {
+        g_autofree char *mean = type == PARAM_SIZE_LAW ? size_of(round(distribution_mean(setting.field)))
+                                                       : time_of(rounded_mean(setting.field));
         return g_strconcat(mean, " on average", NULL);
     }
 

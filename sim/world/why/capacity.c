@@ -27,14 +27,10 @@ double capacity_amount(const Param *param, const void *field)
 /* True if a capacity applies, and is not yet as large as `lift`.  A lift of 0 stands for no limit. */
 static bool can_lift(const Subject *subject, const Param *param, const char *lift)
 {
-    Setting setting = subject_setting(subject, param->name);
-    if (setting.param != param)
+    if (!setting_applies(subject, param))
         return false;
-    for (unsigned i = 0; key_condition(param, i); i++)
-        if (!condition_holds(subject, key_condition(param, i)))
-            return false;
 
-    double now = capacity_amount(param, setting.field);
+    double now = capacity_amount(param, subject_setting(subject, param->name).field);
     if (isnan(now))
         return true;
 

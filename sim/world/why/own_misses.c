@@ -5,6 +5,7 @@
 
 #include <math.h>
 
+#include "core/compare.h"
 #include "core/declared.h"
 #include "world/why/late.h"
 
@@ -127,9 +128,7 @@ static bool low_parameter_find(Ablation *ablation, double share, LowParameter *f
 static gint by_misses(gconstpointer a, gconstpointer b)
 {
     const LateCause *x = &((const LateSuspect *)a)->cause, *y = &((const LateSuspect *)b)->cause;
-    if (x->missed != y->missed)
-        return x->missed < y->missed ? -1 : 1;
-    return !x->edit.value - !y->edit.value;
+    return COMPARE(x->missed, y->missed) ?: !x->edit.value - !y->edit.value;
 }
 
 /* Repeats the run without each suspect, and sorts them by the misses that remain. */
