@@ -57,15 +57,34 @@ check("from 2 s on" in " ".join(screen.split()), "the title has the time of the 
 says(0, "from 1 s on", "or the earliest that can be drawn", "why", TREE, "-j1",
      "--set=failure.c.at=uniform(1 s, 3 s)")
 
-many = TREE, "-j1", "--set=scenario.replications=120", "--set=failure.c.count=6"
+many = TREE, "-j1", "--set=scenario.replications=400", "--set=failure.c.count=6"
 early, whole = (ask("why", *many, *more)["mechanisms"][0] for more in ((), ("--force",)))
 equal([remedy["set"] for remedy in early["remedies"]], [remedy["set"] for remedy in whole["remedies"]],
       "an early stop names the remedies of all runs")
 for first, full in zip(early["remedies"], whole["remedies"]):
-    check(len(first["replications"]) < len(full["replications"]) == 120, f"{first['set']} stops early", first)
+    check(len(first["replications"]) < len(full["replications"]) == 400, f"{first['set']} stops early", first)
     equal(first["unchanged_share"], full["unchanged_share"], "the unchanged study has the value of all runs")
     check(abs(first["missed_share"] - full["missed_share"]) <= full["unchanged_share"] / 10,
           "the remedy's value is near that of all runs", (first, full))
+
+# Each retry adds a second, so a few runs give the tail of `recover` only roughly.
+LOSSY = write("lossy.ini", """[scenario]
+replications = 60
+[network]
+latency = uniform(10 ms, 50 ms)
+loss = 10 %
+[overlay]
+kind = kary-tree
+arity = 2
+nodes = 12
+[protocol]
+kind = tree
+[workload w]
+kind = publish
+publications = 12
+""")
+equal([len(remedy["replications"]) for remedy in ask("why", LOSSY, "-j1")["mechanisms"][0]["remedies"]
+       if "recover" in remedy["set"]], [60], "a remedy with an uncertain tail gets all runs")
 
 # Each copy fills the uplink for 1 s.  With `suspect-busy`, nodes give up busy neighbors.
 BUSY = write("busy.ini", """[scenario]
