@@ -84,7 +84,7 @@ def equal_contest():
     check(answer["best"] == "tree" and rows["tree"]["cost"] < 1.03, "with 1 % loss, a tree resends about 1 %", rows)
 
     costs = means(case("connection-bytes"), "bytes_per_byte")
-    check(abs(costs["implied"] - costs["written"]) < 1e-3, "implied connections pay for their segments", costs)
+    check(abs(costs["written"] / costs["implied"] - 280 / 200) < 0.05, "only over = connection adds 80 B", costs)
 
     # The source sends 20 MB in 1.6 s, so any tree other than a chain needs at least 3.2 s.
     size = [] if SLOW else ["--set=overlay.nodes=10"]
@@ -141,7 +141,7 @@ def estimates():
     words = [BANYAN, "choose", case("large"), "-j", "1", "--set=overlay.nodes=1000",
              "--set=workload.radio.publications=32"]
     with subprocess.Popen(words, stderr=subprocess.PIPE, stdout=subprocess.DEVNULL, encoding="utf-8") as search:
-        line = search.stderr.readline()
+        line = next((line for line in search.stderr if "transport" not in line), "")
         search.terminate()
     check("expected to take" in line and "memory" in line, "a long search begins with an estimate", line)
 

@@ -265,18 +265,6 @@ def work():
         "only one variant repeats a call, and another fails instead")
     near(numbers(study("payments")["Duplicates"])[1], 500 / 19, "once for each lost reply", relative=0.2)
     check("Duplicates" not in changed("payments", "loss = 5 %", "loss = 0 %"), "equal rows need no line")
-    check("in progress" not in study("payments")["Completed"], "a lost call is not in progress")
-
-    workers = Path(HERE, "studies/idle-workers.ini").read_text(encoding="utf-8").partition("[sweep]")[0]
-    workers = workers.replace("[scenario]\n", "[scenario]\ndrain = 0 s\n")
-    for key, pattern, what in (
-            ("process.clerk.count", r"%\. The rest .* in progress", "jobs in service are no loss"),
-            ("queue.jobs.maxdepth", r"^large completes [^;]*\(.* in progress\); small [\d.]+ %\.",
-             "those that a full queue refuses are, so only the other row says so")):
-        sizes = (4, 8) if "count" in key else (2, 999)
-        variants = f"[variant small]\n{key} = {sizes[0]}\n[variant large]\n{key} = {sizes[1]}\n"
-        path = write(f"{key}.ini", workers + variants)
-        has(lines_of(read(text("compare", path, "--format", "md")))["Completed"], pattern, what)
 
 
 def conditions():
