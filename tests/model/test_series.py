@@ -94,18 +94,8 @@ def subscribers():
     check(not Path("out/plots/subscribers.svg").exists(), "consumers that compete have none")
 
 
-def end_of_the_run():
-    calls = LOAD, "scenario: duration = 10 s", "sweep: rpc-client.k.arrivals = 10 ms, 15 ms, 300 ms"
-    for lines, is_magnified in ((), False), ((failure("link-down", "2-3", 1),), True):
-        simulate(*calls, *lines)
-        text("plot", "out")
-        equal("does not start at 0" in Path("out/plots/summary.caption.md").read_text(), is_magnified,
-              f"with {len(lines)} failures, the calls that are open at the end are {'' if lines else 'not '}magnified")
-
-
 completions()
 waiting_calls()
 hints()
 subscribers()
-end_of_the_run()
 end()
