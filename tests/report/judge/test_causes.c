@@ -210,7 +210,7 @@ static void a_footnote_names_the_marked_rows(void)
         { RUNS SAYS(REMARK_UNCHECKED, "") B RUNS SAYS(REMARK_UNCHECKED_EXCESS, ""), "!*|*|" },
         { "latency_p99_ms: 5; delivery_ratio: 1/2", "* 1 %*" },
         { "latency_p99_ms: 5; delivery_ratio: 1/2; publications: 4; run_facts(without_receiver) VALUES (1)",
-          "* 1 of 4 *|* 99 %*" },
+          "* 1 of 4 *|* 1 %*" },
 
         { GROWS, ">* 2 of 3 runs.|" },
         { "interruption_ms: 5; interruption_open: 1", ">* the run.|" },

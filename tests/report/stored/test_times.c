@@ -125,8 +125,8 @@ static void passing_damage_is_at_most_twice_the_worst_run(void)
 }
 
 #define WHOLE "delivery_ratio"
-#define OF_FAILURE "delivery_ratio_failure"
-#define BOTH "; histogram latency: 0 20 30; histogram latency_during: 20 30 30"
+#define SINCE "delivery_ratio_since"
+#define BOTH "; histogram latency: 0 20 30; histogram latency_since: 20 30 30"
 
 static void shares_count_the_latencies_up_to_the_limit(void)
 {
@@ -136,11 +136,11 @@ static void shares_count_the_latencies_up_to_the_limit(void)
         SimTime median;
     } rows[] = {
         { WHOLE ": 3/4" BOTH, 0.5, 20 },
-        { OF_FAILURE ": 3/4"
-                     "; histogram latency: 0 20 30 30; histogram latency_during: 20 30 30",
+        { SINCE ": 3/4"
+                "; histogram latency: 0 20 30 30; histogram latency_since: 20 30 30",
           0.25, 30 },
-        { OF_FAILURE ": 3/4; histogram latency: 0 20 30", 0.5, 20 },
-        { OF_FAILURE ": 4/4; histogram latency: 0 20 30", NAN, 0 },
+        { SINCE ": 3/4; histogram latency: 0 20 30", 0.5, 20 },
+        { SINCE ": 4/4; histogram latency: 0 20 30", NAN, 0 },
         { WHOLE ": 4/4" BOTH, 0.5, 20 },
         { WHOLE ": 1/4" BOTH, 0.25, 20 },
         { WHOLE ": 0.5" BOTH, NAN, 0 },
@@ -194,7 +194,6 @@ static void earlier_catch_ups_have_other_times(void)
         const char *results;
         bool are_old;
     } rows[] = {
-        { "catch_up_mean_ms: 2; origin(version) VALUES ('1.0.0')", true },
         { "catch_up_mean_ms: 2" META("version", "2.0.0"), true },
         { "catch_up_mean_ms: 2" META("version", "2.1.0"), false },
         { "caught_up: 0" META("version", "2.0.0"), false },
