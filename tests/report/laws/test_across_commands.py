@@ -80,7 +80,8 @@ def bounds(results):
             slack = 1e-9 * abs(own["mean"]) + 1e-12
             if low is not None and not low - slack <= own["mean"] <= high + slack:
                 yield f"{name} is outside its interval: {own}"
-            if not PERCENTILE.fullmatch(name) and not own["min"] - slack <= own["mean"] <= own["max"] + slack:
+            bucket = own["mean"] / 100 if name.startswith("catch_up_p99_ms") else slack  # it comes from a histogram
+            if not PERCENTILE.fullmatch(name) and not own["min"] - bucket <= own["mean"] <= own["max"] + bucket:
                 yield f"{name} is outside the range of its runs: {own}"
             if name.startswith("delivery_ratio") and not all(0 <= end <= 1 for end in (low, high, own["max"]) if end):
                 yield f"{name} is no share: {own}"
