@@ -22,6 +22,7 @@ static const char *const hints[][2] = {
       "protocol.scores=yes;protocol.p3-weight=-1;protocol.p3b-weight=-1;protocol.p3-activation=1 s" },
     { "gossipsub/opportunistic-peers", "protocol.scores=yes;protocol.opportunistic-threshold=1000;"
                                        "protocol.opportunistic-heartbeats=1" },
+    { "plumtree/first-flood", "scenario.settle=10 s" },
     { "tree/prune", "protocol.recover=no;group.g.members=0..3;workload.w.group=g" },
     { "/failback", "protocol.repair=grandparent;protocol.join=given;failure.r.kind=crash;failure.r.nodes=1..3;"
                    "failure.r.recover-after=5 s" },
@@ -43,6 +44,7 @@ static const char *const hints[][2] = {
     { "zmq/verbose", "zmq.a.type=XPUB;zmq.b.type=SUB;zmq.b.processes=s, m;zmq.a.connect=s.b, m.b;zmq.b.bind=s.b, m.b;"
                      "consumer.n.processes=c;consumer.n.from=a" },
     { "exchange/auto-delete", "amqp-queue.b.q.expires=300 ms;consumer.r.start=3 s;consumer.t.start=3 s" },
+    { "amqp-queue/exclusive", "amqp-queue.b.u.durable=yes;consumer.t.from=b.u" },
     { "zmq/rcvhwm", "zmq.a.type=PUB;zmq.b.type=SUB;zmq.b.subscribe=*;producer.p.start=100 ms" },
     { "zmq/sndhwm", "producer.p.start=100 ms|producer.p.start=500 ms;zmq.a.type=ROUTER;zmq.b.type=DEALER;"
                     "zmq.b.routing-id=z;producer.p.keys=z:1;zmq.a.sndbuf=2 kB;zmq.b.rcvbuf=2 kB;zmq.b.rcvhwm=1|"
