@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The functions that a plug-in calls during a run (protocol/gossipsub.h). */
-#include "core/binary_search.h"
 #include "core/error.h"
 #include "core/formatted.h"
 #include "protocol/fail.h"
 #include "protocol/gossipsub/extension_private.h"
 #include "protocol/note.h"
+#include "protocol/parts/neighbor_search.h"
 
 /* Returns NULL, and ends the run, if the protocol is no extension. */
 static Dispatch *dispatch_checked(Node *self, const char *called)
@@ -21,13 +21,6 @@ static Dispatch *dispatch_checked(Node *self, const char *called)
 static const RelayFunctions *relay_of(const Dispatch *dispatch)
 {
     return dispatch->base == &protocol_gossipsub ? &gossipsub_deployed_relay : &gossipsub_basic_relay;
-}
-
-bool gossipsub_is_neighbor(const Node *self, NodeId other)
-{
-    uint32_t degree = node_degree(self);
-    uint32_t at = binary_search(i, 0, degree, node_neighbor(self, i) < other);
-    return at < degree && node_neighbor(self, at) == other;
 }
 
 /* On a dynamic overlay, a neighbor can leave while the plug-in waits, so a missing link need not be a mistake. */
@@ -51,7 +44,7 @@ static void find_mistake(Node *self, Dispatch *dispatch, NodeId to, uint32_t pub
                   publication);
         return;
     }
-    if (gossipsub_is_neighbor(self, to))
+    if (node_has_neighbor(self, to))
         return;
 
     if (node_overlay_is_dynamic(self))

@@ -3,6 +3,7 @@
  *
  * While messages are in transit, two nodes may disagree, and a loop may exist.  So the rules for all times concern
  * one node alone.  Those for the end of the repairs need a network in which every node can find a parent. */
+#include "protocol/parts/neighbor_search.h"
 #include "protocol/tree/tree.h"
 
 static bool repairs(const Node *self)
@@ -11,14 +12,6 @@ static bool repairs(const Node *self)
 }
 
 /* ---- at all times ---- */
-
-static bool is_neighbor(const Node *self, NodeId other)
-{
-    for (uint32_t i = 0; i < node_degree(self); i++)
-        if (node_neighbor(self, i) == other)
-            return true;
-    return false;
-}
 
 static const char *parent_fault(Node *self, const TreeView *view)
 {
@@ -33,7 +26,7 @@ static const char *parent_fault(Node *self, const TreeView *view)
         return "is its own ancestor";
     if (!view->watch)
         return "does not watch its parent";
-    if (tree_keeps_to_links(self) && !is_neighbor(self, view->parent))
+    if (tree_keeps_to_links(self) && !node_has_neighbor(self, view->parent))
         return "has a parent that is not its neighbor";
     return NULL;
 }
