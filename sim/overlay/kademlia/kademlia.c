@@ -64,20 +64,11 @@ struct Lookup {
 
 static void lookup_start(Node *self, uint64_t target);
 
-/* Returns the number of candidates that are closer than `distance`.  No branch depends on the distances, because the
- * processor could not predict it. */
-static uint32_t candidate_place(const Lookup *lookup, uint64_t distance)
-{
-    uint32_t low = 0, count = lookup->count;
-    for (; count > 1; count -= count / 2) low += lookup->list[low + count / 2 - 1].distance < distance ? count / 2 : 0;
-    return low + (count && lookup->list[low].distance < distance);
-}
-
 static void candidate_add(Node *self, Lookup *lookup, NodeId node)
 {
     const KademliaConfig *config = overlay_config(self);
     uint64_t distance = identifiers_of(self, node) ^ lookup->target;
-    uint32_t at = candidate_place(lookup, distance), capacity = CANDIDATES_PER_K * config->k;
+    uint32_t at = list_place(lookup->list, lookup->count, distance, distance), capacity = CANDIDATES_PER_K * config->k;
     if (node == node_id(self) || (at < lookup->count && lookup->list[at].node == node)) return;
     if (lookup->count == capacity) {
         if (at == capacity || lookup->list[capacity - 1].status == ASKED) return;

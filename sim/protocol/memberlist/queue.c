@@ -30,11 +30,6 @@ static void level_add(BroadcastQueue *queue, Broadcast *broadcast)
     level->list[at] = broadcast;
 }
 
-static void level_remove(BroadcastLevel *level, uint32_t at)
-{
-    list_remove(level->list, level->count, at);
-}
-
 static void insert(BroadcastQueue *queue, Broadcast *broadcast)
 {
     broadcast->serial = queue->serial++;
@@ -61,7 +56,8 @@ void broadcasts_add_news(BroadcastQueue *queue, MemberNews news, uint32_t size)
     Broadcast *broadcast = g_hash_table_lookup(queue->about, GUINT_TO_POINTER(news.node));
     if (broadcast) {
         BroadcastLevel *level = &queue->levels[broadcast->sent];
-        level_remove(level, place_of(level, broadcast->size, broadcast->serial));
+        uint32_t at = place_of(level, broadcast->size, broadcast->serial);
+        list_remove(level->list, level->count, at);
         queue->count--;
     } else {
         broadcast = g_new(Broadcast, 1);
@@ -100,7 +96,7 @@ void broadcasts_take(Node *self, BroadcastQueue *queue, Compound *packet, uint32
         }
 
         Broadcast *next = taken[count++] = level->list[fitting - 1];
-        level_remove(level, fitting - 1);
+        list_remove(level->list, level->count, fitting - 1);
         packet->room -= next->size + overhead;
         if (queue->about)
             packet->news[packet->news_count++] = next->news;

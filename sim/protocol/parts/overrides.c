@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "protocol/parts/overrides.h"
 
+#include "core/binary_search.h"
 #include "core/memory.h"
 
 /* A piece is unsent only once, so it has at most one swap. */
@@ -14,15 +15,11 @@ typedef struct OwnPiece {
  * binary search begins at the end. */
 static uint32_t place_of(const Node *self, const Overrides *overrides, uint32_t publication)
 {
-    uint32_t low = overrides->first;
-    uint32_t high = overrides->count;
-    for (uint32_t at = high - 1; low < high; at = low + (high - low) / 2) {
-        if (window_before(self, overrides->pieces[at].publication, publication))
-            low = at + 1;
-        else
-            high = at;
-    }
-    return low;
+    const OwnPiece *pieces = overrides->pieces;
+    uint32_t end = overrides->count;
+    if (end == overrides->first || window_before(self, pieces[end - 1].publication, publication))
+        return end;
+    return binary_search(i, overrides->first, end - 1, window_before(self, pieces[i].publication, publication));
 }
 
 void overrides_add(const Node *self, Overrides *overrides, Piece *piece)

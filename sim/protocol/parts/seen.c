@@ -1,9 +1,10 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "protocol/parts/seen.h"
 
-#include <string.h>
-
-#include "core/memory.h"
+typedef struct {
+    SimTime until;
+    uint32_t publication;
+} Sight;
 
 bool seen_add(const Node *self, Seen *seen, uint32_t publication, SimTime memory)
 {
@@ -12,30 +13,26 @@ bool seen_add(const Node *self, Seen *seen, uint32_t publication, SimTime memory
     if (!g_hash_table_add(seen->known, GUINT_TO_POINTER(publication)))
         return false;
 
-    if (seen->first > seen->count / 2) {
-        seen->count -= seen->first;
-        memmove(seen->sights, seen->sights + seen->first, seen->count * sizeof(SeenOne));
-        seen->first = 0;
-    }
-
-    list_grow(seen->sights, seen->count, seen->capacity);
-    seen->sights[seen->count++] = (SeenOne){ node_now(self) + memory, publication };
+    Sight *sight = ring_push(&seen->sights, sizeof *sight);
+    *sight = (Sight){ node_now(self) + memory, publication };
     return true;
 }
 
 uint32_t seen_forget(const Node *self, Seen *seen)
 {
-    if (seen->first == seen->count || seen->sights[seen->first].until > node_now(self))
+    const Sight *oldest = ring_count(&seen->sights) ? ring_at(&seen->sights, seen->sights.first, sizeof *oldest) : NULL;
+    if (!oldest || oldest->until > node_now(self))
         return PUBLICATION_NONE;
-    uint32_t publication = seen->sights[seen->first++].publication;
-    g_hash_table_remove(seen->known, GUINT_TO_POINTER(publication));
-    return publication;
+
+    seen->sights.first++;
+    g_hash_table_remove(seen->known, GUINT_TO_POINTER(oldest->publication));
+    return oldest->publication;
 }
 
 void seen_clear(Seen *seen)
 {
     if (seen->known)
         g_hash_table_unref(seen->known);
-    g_free(seen->sights);
+    g_free(seen->sights.items);
     *seen = (Seen){ 0 };
 }

@@ -2,6 +2,7 @@
 /* The publications that a node has seen, for protocols in which it forgets them after some time.  The time counts from
  * the first copy; further copies do not prolong it. */
 #pragma once
+#include "core/container/ring.h"
 #include "protocol/protocol.h"
 
 #define FORGET_AFTER_PARAM(field) \
@@ -12,16 +13,10 @@
             NULL \
     }
 
-typedef struct {
-    SimTime until;
-    uint32_t publication;
-} SeenOne;
-
 /* If all bytes are zero, the node has seen nothing. */
 typedef struct {
     GHashTable *known; /* a set of publications */
-    SeenOne *sights;   /* the same from `first` on, the oldest first */
-    uint32_t first, count, capacity;
+    Ring sights;       /* the same, the oldest first */
 } Seen;
 
 /* Remembers a publication for `memory` ns, which must be the same in all calls.  Returns false, and changes nothing, if
