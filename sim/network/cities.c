@@ -12,17 +12,13 @@
 #include "graph/format/load.h"
 #include "network/network.h"
 
-/* `up_to` is the sum of the weights of this city and all earlier ones. */
-typedef struct { double latitude, longitude, up_to; char *name; } City;
-
 typedef struct {
     char *path;
     double detour;
     SimTime local;
     char *name, *latitude, *longitude, *weight;     /* the chosen columns */
     int missing;                                /* a value of MissingCoordinates */
-    City *cities;                               /* check() sets `cities`, `count` and `notes` */
-    uint32_t count;
+    GArray *towns;                              /* from check(); the weight of a Town includes all earlier ones */
     char *notes;
 } Config;
 
@@ -52,44 +48,40 @@ static void check(void *data, const Keys *keys)
     const char *const choices[] = { "weight", config->weight, "name", config->name, "latitude", config->latitude,
                                     "longitude", config->longitude, NULL };
     g_autofree char *source = table_source_text("cities", config->path, choices);
-    g_autoptr(GArray) towns = cities_load(source, (MissingCoordinates)config->missing, &error);
+    GArray *towns = config->towns = cities_load(source, (MissingCoordinates)config->missing, &error);
     if (!towns) {
         keys_fault(keys, "latency", "%s", error->message);
         return;
     }
-    config->count = towns->len;
-    config->cities = g_new(City, towns->len);
-    for (uint32_t i = 0; i < towns->len; i++) {
-        const Town *town = &g_array_index(towns, Town, i);
-        config->cities[i] =
-            (City){ town->latitude, town->longitude, town->weight + (i ? config->cities[i - 1].up_to : 0),
-                    g_strdup(town->name) };
-    }
-    config->notes = g_strdup_printf("%s: %u cities", name, config->count);
+    for (uint32_t i = 1; i < towns->len; i++)
+        g_array_index(towns, Town, i).weight += g_array_index(towns, Town, i - 1).weight;
+    config->notes = g_strdup_printf("%s: %u cities", name, towns->len);
 }
 
 static void clear(void *data)
 {
     Config *config = data;
-    for (uint32_t i = 0; config->cities && i < config->count; i++) g_free(config->cities[i].name);
-    g_clear_pointer(&config->cities, g_free);
+    g_clear_pointer(&config->towns, g_array_unref);
     g_clear_pointer(&config->notes, g_free);
 }
+
+static const Town *towns_of(const Config *config) { return &g_array_index(config->towns, Town, 0); }
+static uint32_t places(const void *config) { return ((const Config *)config)->towns->len; }
 
 /* Draws a random city, according to the weights. */
 static uint32_t draw(const void *data, Random *random)
 {
-    const Config *config = data;
-    double drawn = random_unit(random) * config->cities[config->count - 1].up_to;
+    const Town *towns = towns_of(data);
+    double drawn = random_unit(random) * towns[places(data) - 1].weight;
     /* Find the first city at which the sum of the weights exceeds `drawn`. */
-    return list_place(config->cities, config->count - 1, up_to, nextafter(drawn, INFINITY));
+    return list_place(towns, places(data) - 1, weight, nextafter(drawn, INFINITY));
 }
 
 static SimTime latency(const void *data, uint32_t a, uint32_t b)
 {
     const Config *config = data;
     /* Always compute from the lower to the higher index, so that rounding gives the same latency in both directions. */
-    const City *from = &config->cities[MIN(a, b)], *to = &config->cities[MAX(a, b)];
+    const Town *from = &towns_of(config)[MIN(a, b)], *to = &towns_of(config)[MAX(a, b)];
     if (a == b) return config->local;
     double ns = great_circle_ns(from->longitude, from->latitude, to->longitude, to->latitude);
     return config->local + (SimTime)llround(ns * config->detour);
@@ -97,16 +89,15 @@ static SimTime latency(const void *data, uint32_t a, uint32_t b)
 
 static bool position(const void *config, uint32_t place, double *x, double *y)
 {
-    const City *city = &((const Config *)config)->cities[place];
+    const Town *city = &towns_of(config)[place];
     *x = city->longitude;
     *y = city->latitude;
     return true;
 }
 
 static SimTime least(const void *config) { return ((const Config *)config)->local; }
-static uint32_t places(const void *config) { return ((const Config *)config)->count; }
 static const char *notes(const void *config) { return ((const Config *)config)->notes; }
-static const char *place_name(const void *config, uint32_t i) { return ((const Config *)config)->cities[i].name; }
+static const char *place_name(const void *config, uint32_t i) { return towns_of(config)[i].name; }
 
 const Network network_cities = {
     .variant = {
