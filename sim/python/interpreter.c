@@ -142,7 +142,7 @@ char *interpreter_start(void)
 }
 
 /* Without these steps, the child would wait for a lock that a thread of a library held in the parent. */
-pid_t interpreter_fork(void)
+pid_t banyan_python_fork(void)
 {
     PyGILState_STATE lock = PyGILState_Ensure();
     PyOS_BeforeFork();

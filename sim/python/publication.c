@@ -25,11 +25,6 @@ PyObject *publication_lend(NodeId sender, const Message *message)
     return (PyObject *)object;
 }
 
-static void object_drop(gpointer object)
-{
-    Py_DECREF((PyObject *)object);
-}
-
 /* The object does not hold its publication before the node uses it, so that the simulator makes it at the same point
  * as for a protocol in C. */
 PyObject *publication_created(uint32_t id)
@@ -39,7 +34,7 @@ PyObject *publication_created(uint32_t id)
         return NULL;
 
     if (!turn.run->created)
-        turn.run->created = g_hash_table_new_full(NULL, NULL, NULL, object_drop);
+        turn.run->created = g_hash_table_new_full(NULL, NULL, NULL, (GDestroyNotify)Py_DecRef);
     ((PyPublication *)object)->is_new = true;
     g_hash_table_insert(turn.run->created, GUINT_TO_POINTER(id), object);
     Py_INCREF(object);
