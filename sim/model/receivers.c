@@ -4,6 +4,8 @@
 
 #include <stdlib.h>
 
+#include "core/compare.h"
+
 typedef struct {
     const Program *program;
     const Target *to;
@@ -146,9 +148,7 @@ static void trace_back(GHashTable *behind, GHashTable *feeders, const void *sour
 
 static int by_receiver(const void *one, const void *other)
 {
-    uint32_t a = ((const Member *)one)->receiver;
-    uint32_t b = ((const Member *)other)->receiver;
-    return (a > b) - (a < b);
+    return COMPARE(((const Member *)one)->receiver, ((const Member *)other)->receiver);
 }
 
 static void behind_find(Ipc *ipc, Receivers *receivers, GHashTable *feeders)
@@ -163,9 +163,7 @@ static void behind_find(Ipc *ipc, Receivers *receivers, GHashTable *feeders)
 
 static int by_source(const void *one, const void *other)
 {
-    uintptr_t a = (uintptr_t)((const Member *)one)->source;
-    uintptr_t b = (uintptr_t)((const Member *)other)->source;
-    return (a > b) - (a < b);
+    return COMPARE((uintptr_t)((const Member *)one)->source, (uintptr_t)((const Member *)other)->source);
 }
 
 const Receivers *receivers_find(Ipc *ipc, const Target *to, const Envelope *envelope)

@@ -206,10 +206,8 @@ static int producer_put(void *handle, IpcMessage *message, const char *key)
     return producer->options.role == SENDER_RELIABLE_RELAY && producer->was_refused ? -IPC_ENOBUFS : 0;
 }
 
-static bool producer_copies(const void *exchange) { return amqp_topology_copies(exchange); }
-
 Outlet amqp_topology_outlet(AmqpTopology *topology, const char *exchange)
 {
     return (Outlet){ .object = g_hash_table_lookup(topology->exchanges, exchange), .open = producer_open,
-                     .put = producer_put, .route = amqp_topology_route, .copies = producer_copies };
+                     .put = producer_put, .route = amqp_topology_route, .copies = amqp_topology_copies };
 }

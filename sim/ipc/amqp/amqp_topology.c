@@ -96,8 +96,9 @@ static bool copies_from(const AmqpTopology *topology, const char *name, GHashTab
     return copies_from(topology, exchange->set.alternate, visited);
 }
 
-bool amqp_topology_copies(const DeclaredExchange *exchange)
+bool amqp_topology_copies(const void *object)
 {
+    const DeclaredExchange *exchange = object;
     g_autoptr(GHashTable) visited = g_hash_table_new(NULL, NULL);
     return copies_from(exchange->topology, exchange->name, visited);
 }

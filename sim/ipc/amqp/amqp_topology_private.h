@@ -34,7 +34,7 @@ int amqp_topology_redeclare_exchange(DeclaredExchange *exchange, AmqpChannel *ch
 int amqp_topology_redeclare_queue(DeclaredQueue *queue, AmqpChannel *channel);
 
 /* True if the bindings can route one message from this exchange to several queues. */
-bool amqp_topology_copies(const DeclaredExchange *exchange);
+bool amqp_topology_copies(const void *exchange);
 
 /* Outlet.route of a DeclaredExchange.  The sources are DeclaredQueue.end. */
 void amqp_topology_route(void *exchange, const Envelope *envelope, GArray *arrivals);

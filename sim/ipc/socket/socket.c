@@ -248,7 +248,7 @@ static void tell(const Socket *socket, const char *event, uint64_t number, const
                                     .message = (uint64_t)socket->fd, .number = number, .reason = reason });
 }
 
-void socket_tell(const Socket *socket, const char *event, uint64_t number) { tell(socket, event, number, NULL); }
+void socket_tell(const Socket *socket, const char *event) { tell(socket, event, 0, NULL); }
 
 void socket_called(Socket *socket, const char *call)
 {

@@ -79,7 +79,7 @@ Socket *socket_new(Process *self, SocketType type);         /* NULL: the process
 void socket_bind_port(Socket *socket, uint32_t port);       /* port 0: any free port; no effect if already bound */
 /* Returns the pending error as a negative number and clears it; 0: none. */
 int socket_error_once(Socket *socket);
-void socket_tell(const Socket *socket, const char *event, uint64_t number);
+void socket_tell(const Socket *socket, const char *event);
 void socket_called(Socket *socket, const char *call);       /* reports a call such as "bind" for sequence charts */
 /* Blocks the process in the wait list `list`.  Returns 0 when the process is woken, -IPC_EAGAIN on timeout or if the
  * call must not block, or -IPC_EDEADLK if called from outside the process. */

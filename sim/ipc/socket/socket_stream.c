@@ -19,7 +19,7 @@ static void connected(void *user, Connection *connection)
 {
     Socket *socket = user;
     socket->state = SOCKET_CONNECTED;
-    socket_tell(socket, "sock.established", 0);
+    socket_tell(socket, "sock.established");
     socket_wake(socket);
 }
 
@@ -29,7 +29,7 @@ static void failed(void *user, Connection *connection, int error)
 {
     Socket *socket = user;
     bool connecting = socket->state == SOCKET_CONNECTING;
-    socket_tell(socket, error == IPC_ETIMEDOUT ? "sock.timeout" : connecting ? "sock.refused" : "sock.rst", 0);
+    socket_tell(socket, error == IPC_ETIMEDOUT ? "sock.timeout" : connecting ? "sock.refused" : "sock.rst");
     socket->error = error == IPC_ECONNRESET && connection_ended(connection) ? IPC_EPIPE : error;
     socket->state = connecting ? SOCKET_NEW : SOCKET_DEAD;
     if (connecting) {
@@ -44,7 +44,7 @@ static void readable(void *user, Connection *connection)
     Socket *socket = user;
     if (connection_ended(connection) && !socket->fin_reported) {
         socket->fin_reported = true;
-        socket_tell(socket, "sock.fin", 0);
+        socket_tell(socket, "sock.fin");
         wait_list_wake_all(&socket->writers);
     }
     wait_list_wake_all(&socket->readers);
@@ -53,7 +53,7 @@ static void readable(void *user, Connection *connection)
 static void drained(void *user, Connection *connection)
 {
     Socket *socket = user;
-    if (socket->blocked) socket_tell(socket, "sock.writable", 0);
+    if (socket->blocked) socket_tell(socket, "sock.writable");
     socket->blocked = false;
     wait_list_wake_all(&socket->writers);
 }
@@ -121,7 +121,7 @@ int socket_accept(Process *self, int fd, Address *peer)
     if (socket->state != SOCKET_LISTENING) return -IPC_EINVAL;
     SimTime until = socket_until(socket, SOCKET_RCVTIMEO);
     if (!listener_backlog(socket->listener))
-        socket_tell(socket, "sock.accepting", 0);
+        socket_tell(socket, "sock.accepting");
     while (!listener_backlog(socket->listener)) {
         /* While this process waits, the listener accepts one connection more than the backlog. */
         listener_allow(socket->listener, 1);
@@ -140,7 +140,7 @@ int socket_accept(Process *self, int fd, Address *peer)
     connection_pause(made->connection, true);
     connection_use(made->connection, &calls, made);
     if (peer) *peer = made->peer;
-    socket_tell(made, "sock.accept", 0);
+    socket_tell(made, "sock.accept");
     socket_called(made, "accept");
     return made->fd;
 }
@@ -166,7 +166,7 @@ int socket_stream_connect(Socket *socket, Address to)
     socket->peer = to;
     socket->state = SOCKET_CONNECTING;
     StreamOptions options = stream_options(socket);
-    socket_tell(socket, "sock.syn", 0);
+    socket_tell(socket, "sock.syn");
     socket->connection = connection_open(socket->all->ipc, socket->here.host, to, &options, &calls, socket);
     socket->here = connection_here(socket->connection);
     connection_pause(socket->connection, true);
@@ -232,7 +232,7 @@ int64_t socket_stream_send(Socket *socket, const char *data, size_t size, int fl
             done += more;
         }
         if (done == size && socket->state == SOCKET_CONNECTED) return (int64_t)done;
-        if (!socket->blocked) socket_tell(socket, "sock.blocked", 0);
+        if (!socket->blocked) socket_tell(socket, "sock.blocked");
         socket->blocked = true;
         error = socket_wait(socket, &socket->writers, flags, until);
         if (error < 0) return done ? (int64_t)done : error;
