@@ -74,25 +74,14 @@ static double by_length(const Distribution *law, double u)
     g_assert_not_reached();
 }
 
-static double length_draw(const Distribution *law, Random *random)
-{
-    return fmin(by_length(law, random_open(random)), MOST);
-}
-
-double residual_draw(const Distribution *law, Random *random)
-{
-    double length = length_draw(law, random);
-    return length * random_open(random);
-}
-
 RunningPeriod residual_period(const Distribution *law, Random *random)
 {
-    double length = length_draw(law, random);
+    double length = fmin(by_length(law, random_open(random)), MOST);
     double rest = length * random_open(random);
     return (RunningPeriod){ .age = llround(length - rest), .rest = llround(rest) };
 }
 
 SimTime residual_time(const Distribution *law, Random *random)
 {
-    return (SimTime)llround(residual_draw(law, random));
+    return residual_period(law, random).rest;
 }

@@ -13,10 +13,7 @@
 /* True if the mean of the distribution is finite and above 0.  The functions below require this. */
 bool residual_exists(const Distribution *law);
 
-/* Draws the remaining length of a period, from 0 to 2^62.  Takes exactly two random numbers from the stream. */
-double residual_draw(const Distribution *law, Random *random);
-
-/* Like residual_draw(), but returns a duration in whole ns. */
+/* Draws the remaining length of a period, from 0 to 2^62 ns.  Takes exactly two random numbers from the stream. */
 SimTime residual_time(const Distribution *law, Random *random);
 
 /* The two parts of a running period, in ns. */

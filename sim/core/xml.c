@@ -133,12 +133,7 @@ static bool convert(Text *text, GError **error)
     return true;
 }
 
-bool xml_parse(Xml *xml, Text *text, GError **error)
-{
-    return xml_parse_limited(xml, text, NULL, error);
-}
-
-bool xml_parse_limited(Xml *xml, Text *text, const XmlNesting *nesting, GError **error)
+bool xml_parse(Xml *xml, Text *text, const XmlNesting *nesting, GError **error)
 {
     static const GMarkupParser calls = { start, end, text_part, passthrough, NULL };
     *xml = (Xml){ .elements = g_ptr_array_new_with_free_func(g_free), .strings = g_string_chunk_new(4096) };

@@ -24,12 +24,6 @@ typedef struct {
     GStringChunk *strings;
 } Xml;
 
-/* Parses the whole text; returns false and sets *error (SIM_ERROR_SYNTAX) for invalid XML and for declarations of
- * entities.  Call xml_clear() in both cases. */
-bool xml_parse(Xml *xml, Text *text, GError **error);
-void xml_clear(Xml *xml);
-G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(Xml, xml_clear)
-
 /* A limit for the path ROOT/top/outer/inner/outer/inner/….  Of siblings with the name `top`, only the first counts. */
 typedef struct {
     const char *top, *outer, *inner;
@@ -37,8 +31,11 @@ typedef struct {
     const char *message;
 } XmlNesting;
 
-/* Like xml_parse(), but fails at the first element beyond the limit. */
-bool xml_parse_limited(Xml *xml, Text *text, const XmlNesting *nesting, GError **error);
+/* Parses the whole text; returns false and sets *error (SIM_ERROR_SYNTAX) for invalid XML, for declarations of
+ * entities, and at the first element beyond `nesting`, which may be NULL.  Call xml_clear() in all cases. */
+bool xml_parse(Xml *xml, Text *text, const XmlNesting *nesting, GError **error);
+void xml_clear(Xml *xml);
+G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(Xml, xml_clear)
 
 /* The value of an attribute, or NULL. */
 const char *xml_attribute(const XmlElement *element, const char *name);

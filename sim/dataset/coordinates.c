@@ -110,7 +110,7 @@ static bool read_lines(const char *source, Text *text, const char **unit, GArray
 static bool read_xml(Text *text, double scale, GArray *points, GError **error)
 {
     g_auto(Xml) xml = { 0 };
-    if (!xml_parse(&xml, text, error)) return false;
+    if (!xml_parse(&xml, text, NULL, error)) return false;
     text->line = xml.root->line;
     if (strcmp(xml.root->name, "nodelist") != 0)
         return text_fault(text, SIM_ERROR_SYNTAX, error, "<%s> instead of <nodelist>; use a node list of OverSim",

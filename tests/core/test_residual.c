@@ -47,7 +47,7 @@ static void a_heavy_tail_has_the_right_distribution(void)
     g_assert_true(distribution_parse("pareto(10 s, 3)", UNIT_TIME, ".", &law, NULL));
     g_assert_cmpfloat(distribution_mean(&law), ==, 15e9);
     for (int k = 0; k < 10 * DRAWS; k++) {
-        double rest = residual_draw(&law, &random) / 1e9;
+        double rest = (double)residual_time(&law, &random) / 1e9;
         sum += rest, beyond[0] += rest > 5, beyond[1] += rest > 20;
     }
     const double expected[] = { 1 - 5. / 15, 1. / 12 };
@@ -65,7 +65,7 @@ static void long_values_of_a_file_are_chosen_more_often(void)
     Distribution law = { .kind = LAW_EMPIRICAL, .values = values, .count = 2 };
     Random random = random_stream(7, "test/empirical", 0);
     int over = 0;                       /* more than 1 s remains only in the long value: 3/4 * 2/3 */
-    for (int k = 0; k < DRAWS; k++) over += residual_draw(&law, &random) > 1e9;
+    for (int k = 0; k < DRAWS; k++) over += residual_time(&law, &random) > SIM_S;
     g_assert_cmpfloat(fabs((double)over / DRAWS - 0.5), <, 4 * 0.5 / sqrt(DRAWS));
 }
 

@@ -98,7 +98,7 @@ bool format_gexf(Draft *draft)
     static const XmlNesting nesting = { "graph", "nodes", "node", DEPTH_MOST,
                                         "more than 64 nested nodes; export a flat graph" };
     g_auto(Xml) xml = { 0 };
-    if (!xml_parse_limited(&xml, draft->text, &nesting, draft->error)) return false;
+    if (!xml_parse(&xml, draft->text, &nesting, draft->error)) return false;
     const XmlElement *graph = strcmp(xml.root->name, "gexf") == 0 ? xml_child(xml.root, "graph") : NULL;
     draft->text->line = xml.root->line;
     if (!graph) return draft_fault(draft, "no <gexf> with a <graph> found; use a GEXF file");

@@ -180,7 +180,7 @@ bool format_graphml(Draft *draft)
     static const XmlNesting nesting = { "graph", "node", "graph", DEPTH_MOST,
                                         "more than 64 nested graphs; export a graph without groups" };
     g_auto(Xml) xml = { 0 };
-    if (!xml_parse_limited(&xml, draft->text, &nesting, draft->error)) return false;
+    if (!xml_parse(&xml, draft->text, &nesting, draft->error)) return false;
     g_autoptr(GHashTable) of_edges = g_hash_table_new(g_str_hash, g_str_equal);
     g_autoptr(GHashTable) of_nodes = g_hash_table_new(g_str_hash, g_str_equal);
     g_autoptr(GHashTable) linked = g_hash_table_new(g_str_hash, g_str_equal);

@@ -83,5 +83,5 @@ bool format_sndlib(Draft *draft)
 {
     if (draft->text->data[strspn(draft->text->data, " \t\r\n")] != '<') return read_native(draft);
     g_auto(Xml) xml = { 0 };
-    return xml_parse(&xml, draft->text, draft->error) && read_xml(draft, xml.root);
+    return xml_parse(&xml, draft->text, NULL, draft->error) && read_xml(draft, xml.root);
 }

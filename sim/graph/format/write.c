@@ -434,23 +434,19 @@ static void out_clear(Out *out)
 
 G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(Out, out_clear)
 
-static void write_all(Out *out)
-{
-    const Graph *graph = out->graph;
-    if (out->form->head) out->form->head(out);
-    const bool *against = out->topology->against;
-    for (NodeId v = 0; out->form->node && v < graph->nodes; v++) put_node(out, v);
-    for (NodeId v = 0; v < graph->nodes; v++)
-        for (uint32_t i = graph->first[v]; i < graph->first[v + 1]; i++)
-            if (out->directed ? !against || !against[i] : graph->links[i].to > v) put_link(out, v, i);
-    fputs(out->form->tail, out->file);
-}
-
 static void print_graph(FILE *file, const void *data)
 {
     Out out = *(const Out *)data;
     out.file = file;
-    write_all(&out);
+    const Graph *graph = out.graph;
+    const bool *against = out.topology->against;
+
+    if (out.form->head) out.form->head(&out);
+    for (NodeId v = 0; out.form->node && v < graph->nodes; v++) put_node(&out, v);
+    for (NodeId v = 0; v < graph->nodes; v++)
+        for (uint32_t i = graph->first[v]; i < graph->first[v + 1]; i++)
+            if (out.directed ? !against || !against[i] : graph->links[i].to > v) put_link(&out, v, i);
+    fputs(out.form->tail, file);
 }
 
 void graph_copy_clear(GraphCopy *copy)
