@@ -2,14 +2,13 @@
 /* Coordinates for drawing a graph.  The type of the graph decides which algorithm computes them:
  *
  *     a tree with at most 2,000 levels    Reingold and Tilford, node 0 at the top
- *     other graphs up to 1,000 nodes      Fruchterman and Reingold
- *     other graphs up to 50,000 nodes     Distributed Recursive Layout (DrL)
+ *     other graphs up to 400 nodes        Fruchterman and Reingold
+ *     other graphs up to 50,000 nodes     the same, after multidimensional scaling (layout.c)
  *
  * Sources: E. M. Reingold and J. S. Tilford, "Tidier drawings of trees", IEEE TSE
  * 7(2), 1981; T. M. J. Fruchterman and E. M. Reingold, "Graph drawing by
- * force-directed placement", Software: Practice and Experience 21(11), 1991;
- * S. Martin et al., "OpenOrd: an open-source toolbox for large graph layout",
- * VDA 2011 (DrL); all implemented in igraph.
+ * force-directed placement", Software: Practice and Experience 21(11), 1991; both
+ * implemented in igraph.
  */
 #pragma once
 #include "graph/topology.h"
