@@ -164,19 +164,6 @@ static void holder_add(Document *document, const Why *why)
 
 /* ---- the parts ---- */
 
-/* Returns the longest part, and sets it to 0; TIME_PARTS if none is left. */
-static TimePart longest_take(double *parts)
-{
-    TimePart longest = 0;
-    for (TimePart part = 0; part < TIME_PARTS; part++)
-        longest = parts[part] > parts[longest] ? part : longest;
-    if (parts[longest] == 0)
-        return TIME_PARTS;
-
-    parts[longest] = 0;
-    return longest;
-}
-
 static Table *part_table(const Late *late)
 {
     Table *table = table_new("lrr");
@@ -186,7 +173,7 @@ static Table *part_table(const Late *late)
     for (TimePart part = 0; part < TIME_PARTS; part++)
         left[part] = late->slowest.parts[part] + late->mean.parts[part];
 
-    for (TimePart part; (part = longest_take(left)) != TIME_PARTS;) {
+    for (size_t part; (part = late_largest_take(left, TIME_PARTS)) != SIZE_MAX;) {
         table_add(table, why_part_words(part));
         table_take(table, mean_time_text(late->mean.parts[part]));
         table_take(table, mean_time_text(late->slowest.parts[part]));
@@ -296,7 +283,7 @@ static void hop_rows_add(Table *table, const Why *why, const StoryHop *hop)
     for (TimePart part = 0; part < TIME_PARTS; part++)
         left[part] = (double)hop->parts[part];
 
-    for (TimePart part; (part = longest_take(left)) != TIME_PARTS;) {
+    for (size_t part; (part = late_largest_take(left, TIME_PARTS)) != SIZE_MAX;) {
         table_take(table, g_strconcat(from, " → ", to, NULL));
         table_take(table, activity_text(why, hop, part));
         table_take(table, duration_of_time(hop->parts[part]));

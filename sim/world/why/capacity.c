@@ -3,7 +3,6 @@
 
 #include <math.h>
 
-#include "core/condition.h"
 #include "core/declared.h"
 #include "scenario/sets/sets.h"
 
