@@ -111,7 +111,7 @@ int main(int argc, char **argv)
     g_setenv("CHARSET", "UTF-8", TRUE);
     g_set_prgname("banyan");
     plain_path = g_strcmp0(g_getenv("BANYAN_PLAIN"), "1") == 0;
-    shortage_report_on_failure();
+    shortage_exit_on_failure(1);
     allocators_tune();
     signal(SIGXFSZ, SIG_IGN);           /* if a file reaches its size limit, report a normal write error */
     if (isatty(STDOUT_FILENO)) words_columns = MIN(print_width(), EASY_TO_READ);

@@ -7,6 +7,9 @@
 /* The remedy if a search fails for this reason. */
 #define GOAL_WITHOUT_DELIVERIES "no replication of the scenario has a delivery to count, so keep a receiver up"
 
+/* Refuses a plan that has a run on sockets.  `command` is "tune" or "choose". */
+bool goal_refuse_sockets(const Plan *plan, const char *command, GError **error);
+
 /* Returns "Not proven: 18 runs support …", for a judgement with a doubt.  Free it. */
 char *goal_unproven_text(const Judgement *judgement);
 

@@ -3,7 +3,6 @@
 #include <json-glib/json-glib.h>
 #include <math.h>
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "cli/bench.h"
@@ -238,7 +237,7 @@ static bool write_json(JsonArray *results, GError **error)
     number(json, "threads", threads);
     json_object_set_array_member(json, "results", json_array_ref(results));
     g_autofree char *text = json_to_string(root, TRUE);
-    return output_write_named(output, OUTPUT_TEXT, text, -1, error);
+    return output_write_named(output, text, error);
 }
 
 static bool run(char **arguments, GError **error)

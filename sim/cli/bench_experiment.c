@@ -86,12 +86,8 @@ static bool run_command(const Experiment *experiment, ExperimentCost *effort, GE
     g_auto(Outcome) outcome = { 0 };
     gint64 begun = g_get_monotonic_time();
     double own = processor_s(RUSAGE_SELF), workers = processor_s(RUSAGE_CHILDREN);
-    if (!experiment_run(experiment, &outcome, error))
+    if (!experiment_run(experiment, &outcome, error) || !outcome_check(&outcome, error))
         return false;
-    if (outcome.problem) {
-        g_propagate_error(error, g_steal_pointer(&outcome.problem));
-        return false;
-    }
 
     double stored = processor_s(RUSAGE_SELF);
     g_autoptr(Samples) samples = samples_read(experiment->directory, SAMPLES_ALL, error);

@@ -108,20 +108,18 @@ static bool run(char **arguments, GError **error)
 
     const char *name = g_strcmp0(arguments[0], "nodes") == 0 ? "distributions" : arguments[0];
     g_autoptr(GPtrArray) names = g_ptr_array_new();
-    bool printed = false;
     for (const Category *category = categories; category->name; category++) {
         g_ptr_array_add(names, (gpointer)category->name);
         if (strcmp(category->name, name) != 0 && strcmp(category->section, name) != 0) continue;
-        printed = true;
         list_category(category);
+        return true;
     }
     for (size_t i = 0; i < G_N_ELEMENTS(others); i++) {
         g_ptr_array_add(names, (gpointer)others[i].name);
         if (strcmp(others[i].name, name) != 0) continue;
-        printed = true;
         others[i].print();
+        return true;
     }
-    if (printed) return true;
     g_autofree char *hint = suggest_from(name, names);
     return error_set(error, SIM_ERROR_UNKNOWN, "list: unknown list '%s'%s", name, hint);
 }

@@ -29,10 +29,8 @@ static GError *failures_of(Samples *samples, const Plan *plan, const Inventory *
     g_autoptr(GString) list = g_string_new("");
     g_autoptr(sqlite3_stmt) row = query_new(samples, "SELECT run, message FROM problem ORDER BY run LIMIT 10", "");
     for (bool traceback = false; !traceback && query_next(samples, row);) {
-        RunKey key = numbering_key_of_id(plan, (uint64_t)sqlite3_column_int64(row, 0));
-        const char *label = plan->points[(key.id - 1) % plan->point_count].label;
-        g_autofree char *text = g_strdup_printf("%s%s%s, replication %u: %s", key.variant, *label ? ", " : "", label,
-                                                key.replication, query_text(row, 1));
+        g_autofree char *run = numbering_name(plan, (uint64_t)sqlite3_column_int64(row, 0));
+        g_autofree char *text = g_strdup_printf("%s: %s", run, query_text(row, 1));
         g_auto(GStrv) lines = g_strsplit(text, "\n", -1);
         for (char **line = lines; *line; line++) {
             g_autofree char *clean = error_text(*line);

@@ -93,7 +93,7 @@ static bool run(char **arguments, GError **error)
     g_autofree char *text = page_report(&order, error);
     if (!text) return false;
     g_autofree char *path = file ? g_strdup(file) : g_build_filename(beside, name, NULL);
-    bool written = file ? output_write_named(file, OUTPUT_TEXT, text, -1, error)
+    bool written = file ? output_write_named(file, text, error)
                         : output_write(beside, name, OUTPUT_TEXT, text, -1, error);
     if (!written || file_is_stream(path)) return written;
 

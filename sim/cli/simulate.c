@@ -100,11 +100,7 @@ bool simulated_conclude(Simulated *simulated, const Plan *plan, GError **error)
     if (outcome->capped)
         g_printerr("note: precision %g was not reached after %u replications; increase replications-max\n",
                    plan->precision, outcome->last - outcome->first + 1);
-    if (!outcome->problem)
-        return true;
-
-    g_propagate_error(error, g_steal_pointer(&outcome->problem));
-    return false;
+    return outcome_check(outcome, error);
 }
 
 static bool run_first_replications(Experiment experiment, const char *directory, GError **error)

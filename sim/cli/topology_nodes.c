@@ -353,7 +353,7 @@ bool topology_write_nodes(char *const *words, const char *output, GError **error
         return false;
 
     g_autofree char *text = output ? node_csv_text(&table->sheet, &table->origin, table->name_column) : NULL;
-    if (output && !output_write_named(output, OUTPUT_TEXT, text, -1, error))
+    if (output && !output_write_named(output, text, error))
         return false;
 
     show_table(table, output ? output : source, "content");

@@ -37,12 +37,8 @@ static Samples *simulate(const MessagingQuestion *question, const char *director
     experiment.wanted = wanted;
 
     g_auto(Outcome) outcome = { 0 };
-    if (!experiment_run(&experiment, &outcome, error))
+    if (!experiment_run(&experiment, &outcome, error) || !outcome_check(&outcome, error))
         return NULL;
-    if (outcome.problem) {
-        g_propagate_error(error, g_steal_pointer(&outcome.problem));
-        return NULL;
-    }
     return samples_read(directory, (SampleRange){ .last = UINT32_MAX, .finished = true }, error);
 }
 

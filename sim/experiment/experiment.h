@@ -58,6 +58,9 @@ typedef struct {
 void outcome_clear(Outcome *outcome);
 G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(Outcome, outcome_clear)
 
+/* Returns false, and moves the problem to *error, if runs have failed. */
+bool outcome_check(Outcome *outcome, GError **error);
+
 /* Does all runs and sets *outcome.  Failed runs are only reported in *outcome.  Returns false and sets *error if the
  * experiment cannot start or continue, for example because the disk is full or the user presses Ctrl-C. */
 bool experiment_run(const Experiment *experiment, Outcome *outcome, GError **error);

@@ -266,15 +266,15 @@ bool output_write(const char *directory, const char *name, OutputKind kind, cons
     return write_regular(&output, kind, content, error);
 }
 
-bool output_write_named(const char *path, OutputKind kind, const char *bytes, gssize length, GError **error)
+bool output_write_named(const char *path, const char *text, GError **error)
 {
     g_auto(Output) output = output_named(path);
-    Content content = { bytes, length < 0 ? strlen(bytes) : (gsize)length };
+    Content content = { text, strlen(text) };
     if (!has_read_all(path, error))
         return false;
 
-    return file_is_stream(path) ? file_write_stream(path, bytes, content.length, true, error)
-                                : write_regular(&output, kind, content, error);
+    return file_is_stream(path) ? file_write_stream(path, text, content.length, true, error)
+                                : write_regular(&output, OUTPUT_TEXT, content, error);
 }
 
 bool output_write_with(const char *path, OutputWriter *writer, const void *data, GError **error)

@@ -35,8 +35,8 @@ void outputs_protect_scenario(const char *path, const char *list);
 bool output_write(const char *directory, const char *name, OutputKind kind, const char *bytes, gssize length,
                   GError **error);
 
-/* The same for a path that the user has typed.  Only that may be a link to a pipe or device. */
-bool output_write_named(const char *path, OutputKind kind, const char *bytes, gssize length, GError **error);
+/* The same for a text, and a path that the user has typed.  Only that may be a link to a pipe or device. */
+bool output_write_named(const char *path, const char *text, GError **error);
 
 /* The same with a function that writes the file completely or not at all. */
 typedef bool OutputWriter(const char *path, const void *data, GError **error);

@@ -6,7 +6,6 @@
 #include <sched.h>
 #include <string.h>
 #include <sys/resource.h>
-#include <unistd.h>
 
 #define UNKNOWN UINT64_MAX
 

@@ -71,7 +71,7 @@ static void fatal_in_glib(const char *domain, GLogLevelFlags level, const char *
     g_log_default_handler(domain, level, message, NULL);
 }
 
-static void exit_on_failure(int status)
+void shortage_exit_on_failure(int status)
 {
     GLogLevelFlags levels = G_LOG_LEVEL_ERROR | G_LOG_FLAG_FATAL | G_LOG_FLAG_RECURSION;
     g_log_set_handler(EXHAUSTED_LOG_DOMAIN, levels, exhausted, NULL);
@@ -80,15 +80,6 @@ static void exit_on_failure(int status)
     exit_status = status;
     (void)signal(SIGABRT, aborted);
     (void)signal(SIGTRAP, aborted);
-}
-
-void shortage_exit_on_failure(void)
-{
-    exit_on_failure(SHORTAGE_STATUS);
-}
-void shortage_report_on_failure(void)
-{
-    exit_on_failure(1);
 }
 
 char *shortage_advice(const char *overload)

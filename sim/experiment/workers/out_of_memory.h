@@ -8,11 +8,8 @@
 /* The exit status of a worker process that could not allocate memory. */
 enum { SHORTAGE_STATUS = 99 };
 
-/* Called in a worker process: if an allocation fails, the process ends quietly with SHORTAGE_STATUS. */
-void shortage_exit_on_failure(void);
-
-/* For the main process: if an allocation fails, it says so and ends with status 1. */
-void shortage_report_on_failure(void);
+/* If an allocation fails, the process ends with this status.  It says so, unless that is a worker's SHORTAGE_STATUS. */
+void shortage_exit_on_failure(int status);
 
 /* Returns the cause and remedy for a run that has outgrown the memory; free it.  `overload` is from its RunProgress. */
 char *shortage_advice(const char *overload);

@@ -95,7 +95,7 @@ void pool_serve(const Pool *pool, int connection)
     signal(SIGPIPE, SIG_IGN);
     sigemptyset(&none);
     sigprocmask(SIG_SETMASK, &none, NULL);
-    shortage_exit_on_failure();
+    shortage_exit_on_failure(SHORTAGE_STATUS);
     for (uint64_t done = 0; control_read(connection, &job, sizeof job); done++) {
         if (done == 1) reuse_begin();   /* a worker with only one job needs no memory for copies */
         run_progress_forget_overload();
