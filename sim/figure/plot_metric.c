@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "figure/plot_parts.h"
-#include "report/stored/look_up.h"
+#include "figure/plot_resolve.h"
 #include "report/stored/unmeasured.h"
 #include "scenario/metrics.h"
 
@@ -49,12 +49,9 @@ static void add_all(GPtrArray *requests, Samples *samples)
 
 static void add_named(GPtrArray *requests, Samples *samples, const char *name)
 {
-    g_autoptr(GArray) found = g_array_new(FALSE, FALSE, sizeof(guint));
-    if (!look_up_metric(samples, name, found))
-        add_figure(requests, samples, name);
-
-    for (guint i = 0; i < found->len; i++)
-        add_figure(requests, samples, samples_metric(samples, g_array_index(found, guint, i)));
+    g_auto(GStrv) found = plot_resolve_name(samples, name);
+    for (char **metric = found; *metric; metric++)
+        add_figure(requests, samples, *metric);
 }
 
 void plot_choice_metrics(GPtrArray *requests, Samples *samples, char *const *lists)

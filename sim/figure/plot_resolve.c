@@ -6,8 +6,7 @@
 #include "report/stored/look_up.h"
 #include "report/stored/query.h"
 
-/* Returns at least one name.  Free the list with g_strfreev(). */
-static char **names_for(Samples *samples, const char *name)
+char **plot_resolve_name(Samples *samples, const char *name)
 {
     g_autoptr(GStrvBuilder) names = g_strv_builder_new();
     g_autoptr(GArray) found = g_array_new(FALSE, FALSE, sizeof(guint));
@@ -53,7 +52,7 @@ void plot_resolve_y(PlotAsk *ask, Samples *samples)
     g_autoptr(GString) list = g_string_new("");
     g_autoptr(GArray) origins = g_array_new(FALSE, FALSE, sizeof(guint));
     for (guint i = 0; written[i]; i++) {
-        g_auto(GStrv) names = names_for(samples, written[i]);
+        g_auto(GStrv) names = plot_resolve_name(samples, written[i]);
         for (char **name = names; *name; name++) {
             g_string_append_printf(list, "%s%s", list->len ? ", " : "", *name);
             g_array_append_val(origins, i);
@@ -70,7 +69,7 @@ bool plot_resolve_x(PlotAsk *ask, Samples *samples, const char *section)
     bool misses;
     g_autofree char *of_runs = look_metric_of_runs(ask->x, &misses);
     const char *written = of_runs ? of_runs : ask->x;
-    g_auto(GStrv) names = names_for(samples, written);
+    g_auto(GStrv) names = plot_resolve_name(samples, written);
     if (names[1]) {
         g_autofree char *list = g_strjoinv(", ", names);
         return query_fail(samples, SIM_ERROR_UNKNOWN, "[%s] x: each section has its own '%s'; write one of %s", section,

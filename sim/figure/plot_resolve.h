@@ -4,7 +4,10 @@
 #pragma once
 #include "figure/plot_figure.h"
 
-/* Does so for `y`.  If a name stands for several metrics, each gets its misses(), its label and its range. */
+/* Returns the metrics for one name; at least one.  Free the list with g_strfreev(). */
+char **plot_resolve_name(Samples *samples, const char *name);
+
+/* Replaces those of `y`.  If a name stands for several metrics, each gets its misses(), its label and its range. */
 void plot_resolve_y(PlotAsk *ask, Samples *samples);
 
 /* Does so for `x`, also inside runs().  Returns false, and sets samples->error, if it stands for several metrics. */

@@ -99,7 +99,7 @@ bool ansible_add_hosts(Ansible *ansible, Scope *group, const char *name, JsonNod
     g_auto(GStrv) hosts = is_range ? host_range_expand(pattern) : g_strdupv((char *[]){ pattern, NULL });
     for (char **host = hosts; *host; host++) {
         listing.label = g_string_chunk_insert(inventory->strings, *host);
-        inventory_list(inventory, listing);
+        g_array_append_val(inventory->listings, listing);
     }
     return true;
 }

@@ -99,11 +99,6 @@ Scope *inventory_scope(HostInventory *inventory)
     return scope;
 }
 
-void inventory_list(HostInventory *inventory, Listing listing)
-{
-    g_array_append_val(inventory->listings, listing);
-}
-
 const char *inventory_text(HostInventory *inventory, JsonNode *value)
 {
     g_autofree char *text = is_scalar(value) ? json_value_text(value) : NULL;

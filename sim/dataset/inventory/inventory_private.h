@@ -44,7 +44,6 @@ typedef struct {
 
 void inventory_note(HostInventory *inventory, const char *format, ...) G_GNUC_PRINTF(2, 3);
 Scope *inventory_scope(HostInventory *inventory);
-void inventory_list(HostInventory *inventory, Listing listing);
 
 /* Returns a scalar as a text that lives as long as the inventory; NULL for other values. */
 const char *inventory_text(HostInventory *inventory, JsonNode *value);

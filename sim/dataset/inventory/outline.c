@@ -259,8 +259,10 @@ void place_list(HostInventory *inventory, JsonPlace *place, bool is_group)
     /* The scope of a listing is the group that lists it, unless the collection has values of its own. */
     g_auto(JsonMembers) entries = place_entries(inventory, place);
     bool is_bare = holder && !is_group && !scope->defaults->len && !scope->object;
-    for (guint i = 0; i < entries.count; i++)
-        inventory_list(
-            inventory,
-            (Listing){ .label = entries.at[i].key, .value = entries.at[i].value, .scope = is_bare ? holder : scope });
+    for (guint i = 0; i < entries.count; i++) {
+        Listing listing = { .label = entries.at[i].key,
+                            .value = entries.at[i].value,
+                            .scope = is_bare ? holder : scope };
+        g_array_append_val(inventory->listings, listing);
+    }
 }

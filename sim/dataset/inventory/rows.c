@@ -605,7 +605,7 @@ static bool take_objects(Search *search, bool are_outputs)
 
     /* A file with one object per line can have only one line. */
     if (table == search->top && table->form == FORM_SCALARS && inventory_own_name(inventory, json_map(table->node))) {
-        inventory_list(inventory, (Listing){ .value = table->node });
+        g_array_append_vals(inventory->listings, &(Listing){ .value = table->node }, 1);
         set_place(inventory, TOP_KEY);
         return true;
     }

@@ -8,6 +8,7 @@
 #include "figure/view/view.h"
 #include "report/stored/headline.h"
 
+#define HOLLOW_MEANS "delivery ratio below 99\u00a0%"
 #define DELIVERY_RATIO_MIN 0.99 /* a variant that reaches a smaller share of the nodes is hollow */
 #define OUTLIER_RATIO 5.0       /* the greatest value lies beyond the axis if it is so many times the next one */
 #define LOG_SCALE_RATIO 8.0     /* an axis is logarithmic if its values differ by more than this factor */
@@ -286,7 +287,7 @@ static void write_stairs(Front *front)
     add_corner(front, &last, front->sign[0] * INFINITY, last.y);
 }
 
-static PlotSheet *draw(Front *front, const char *where, const char *hollow_means, bool *named)
+static PlotSheet *draw(Front *front, const char *where, bool *named)
 {
     PlotSheet *sheet = front->sheet;
     double ceiling = ceiling_of(front);
@@ -319,9 +320,9 @@ static PlotSheet *draw(Front *front, const char *where, const char *hollow_means
     plot_sheet_remark(sheet, "Grey steps: the best trade-offs (Pareto front).");
 
     if (hollow && !front->all_hollow)
-        plot_sheet_explain(sheet, "The front leaves out the marks with a %s.", hollow_means);
+        plot_sheet_explain(sheet, "The front leaves out the marks with a %s.", HOLLOW_MEANS);
     if (hollow)
-        view_remark_partial(sheet, PARTIAL_HOLLOW, hollow_means);
+        view_remark_partial(sheet, PARTIAL_HOLLOW, HOLLOW_MEANS);
     if (bound)
         plot_sheet_remark(sheet, "Arrow: lower bound.");
 
@@ -346,7 +347,7 @@ static PlotSheet *draw(Front *front, const char *where, const char *hollow_means
 }
 
 static PlotSheet *front_of(Samples *samples, const PlotAsk *ask, const FrontPoint *points, guint count,
-                           const char *where, const char *hollow_means, bool *named)
+                           const char *where, bool *named)
 {
     g_autoptr(GArray) known = g_array_new(FALSE, FALSE, sizeof(FrontPoint)), guides = marks_new();
     g_autoptr(GArray) drawn = g_array_new(FALSE, FALSE, sizeof(GridPoint));
@@ -378,7 +379,7 @@ static PlotSheet *front_of(Samples *samples, const PlotAsk *ask, const FrontPoin
                                  "name\tx\ty\tlow\thigh\tlow x\thigh x\ton the front\thollow\tlook");
     if (missing->len)
         plot_sheet_note(front.sheet, "Without a value: %s.", missing->str);
-    return draw(&front, where, hollow_means, named);
+    return draw(&front, where, named);
 }
 
 const PlotCell *plot_front_winner(Samples *samples, const PlotRoles *roles)
@@ -430,8 +431,7 @@ PlotSheet *plot_front_of_roles(Samples *samples, const PlotAsk *ask, const PlotR
                                   .is_on_front = false };
     }
 
-    PlotSheet *sheet =
-        front_of(samples, ask, points, roles->cells->len, roles->where, "delivery ratio below 99\u00a0%", named);
+    PlotSheet *sheet = front_of(samples, ask, points, roles->cells->len, roles->where, named);
     if (!sheet)
         return NULL;
 
