@@ -74,6 +74,9 @@ def a_stream():
     search.wait()
     equal(ask("choose", stream, "-o", "one", "-j", 1), answer, "the same answer with one worker, and after Ctrl-C")
     equal(query("one/search")("SELECT count(*) FROM changed_run"), [(answer["runs"],)], "no run is stored twice")
+    os.makedirs("early/search")
+    write("early/search/results.db", "")
+    equal(ask("choose", stream, "-o", "early", "-j", 2), answer, "and after Ctrl-C before the search had its tables")
     tells(0, "question for choose", "check accepts a question", "check", stream)
     tells(2, "banyan choose stream.ini", "run names the right command", "run", stream)
 
