@@ -197,7 +197,7 @@ char *export_runs(const Samples *samples)
     for (guint i = 0; i < columns->len; i++)
         add_text(out, samples_metric(samples, g_array_index(columns, MetricColumn, i).metric));
     g_string_append_c(out, '\n');
-    for (guint v = 0; v < samples->variants->len; v++)
-        for (guint p = 0; p < samples->points->len; p++) write_runs(samples, v, p, paths, columns, out);
+    FOR_ROWS (row, samples)
+        write_runs(samples, row.variant, row.point, paths, columns, out);
     return g_string_free(out, FALSE);
 }

@@ -22,20 +22,17 @@ static void kind_total_clear(gpointer data)
     g_free(total->kind);
 }
 
-static void kind_totals_free(gpointer totals)
-{
-    if (totals)
-        g_array_unref(totals);
-}
-
-/* Returns an array of KindTotal by descending bytes, or NULL, at each index point * variants + variant. */
+/* Returns an array of KindTotal by descending bytes at each index point * variants + variant. */
 static GPtrArray *read_cells(const Samples *samples)
 {
     static const char sql[] =
         "SELECT variant, point, layer, kind, total(messages), total(bytes) FROM traffic JOIN run ON run.id = "
         "traffic.run WHERE " QUERY_RUNS " GROUP BY variant, point, layer, kind ORDER BY 6 DESC, 5 DESC, layer, kind";
-    GPtrArray *cells = g_ptr_array_new_with_free_func(kind_totals_free);
-    g_ptr_array_set_size(cells, (gint)(samples->points->len * samples->variants->len));
+    GPtrArray *cells = g_ptr_array_new_with_free_func((GDestroyNotify)g_array_unref);
+    for (guint i = 0; i < row_count(samples); i++) {
+        g_ptr_array_add(cells, g_array_new(FALSE, FALSE, sizeof(KindTotal)));
+        g_array_set_clear_func(cells->pdata[i], kind_total_clear);
+    }
 
     g_autoptr(sqlite3_stmt) row = query_of_runs(samples, sql, NULL);
     while (sql_next(row)) {
@@ -43,15 +40,9 @@ static GPtrArray *read_cells(const Samples *samples)
         if (!samples_find_row(samples, query_text(row, 0), query_text(row, 1), &id))
             continue;
 
-        gpointer *cell = &cells->pdata[id.point * samples->variants->len + id.variant];
-        if (!*cell) {
-            *cell = g_array_new(FALSE, FALSE, sizeof(KindTotal));
-            g_array_set_clear_func(*cell, kind_total_clear);
-        }
-
         KindTotal total = { table_clean(query_text(row, 2)), table_clean(query_text(row, 3)), query_number(row, 4),
                             query_number(row, 5) };
-        g_array_append_val(*cell, total);
+        g_array_append_val(cells->pdata[id.point * samples->variants->len + id.variant], total);
     }
     return cells;
 }
@@ -156,15 +147,16 @@ void traffic_add_to_document(Document *document, const Samples *samples)
     g_autoptr(GPtrArray) cells = read_cells(samples);
     guint variants = samples->variants->len, count = 0, last_point = 0;
     for (guint i = 0; i < cells->len; i++) {
-        if (!cells->pdata[i])
+        if (!((const GArray *)cells->pdata[i])->len)
             continue;
+
         count++;
         last_point = i / variants;
     }
 
     guint shown = 0;
     for (guint i = count > MAX_TABLES ? last_point * variants : 0; i < cells->len; i++) {
-        if (!cells->pdata[i])
+        if (!((const GArray *)cells->pdata[i])->len)
             continue;
 
         g_autofree char *title = title_of(samples, i % variants, i / variants);

@@ -100,19 +100,13 @@ static int key_along(Samples *samples, const PlotAsk *ask)
     return along >= 0 && plot_at_read(samples, ask->at, busy, place) && place[along] >= 0 ? -1 : along;
 }
 
-/* The last part of a key, as in the sentence of the answer. */
-static const char *short_name(const SweepKey *key)
-{
-    return strchr(key->key, '.') ? strrchr(key->key, '.') + 1 : key->key;
-}
-
 /* Puts the key in front of the names of the curves, as the answer of `tune` writes it: "degree 6". */
 static void name_curves(const Samples *samples, PlotRoles *roles)
 {
     const char *key = NULL;
     for (guint k = 0; k < samples->keys->len; k++)
         if (strcmp(sweep_key(samples, k)->heading, roles->by) == 0)
-            key = short_name(sweep_key(samples, k));
+            key = sweep_key(samples, k)->name;
     if (!key)
         return;
 
@@ -178,7 +172,7 @@ static void name_point(PlotCurvePoint *point, const PlotRoles *roles, const Plot
     if (!sweep_concerns_row(roles->samples, cell->variant, cell->point, along))
         name = name_without_key(roles, cell);
     else if (with_key)
-        name = g_strconcat(short_name(key), " ", value, NULL);
+        name = g_strconcat(key->name, " ", value, NULL);
 
     point->is_value = !name;
     point->name = name ? g_intern_string(name) : value;

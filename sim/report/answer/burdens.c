@@ -60,21 +60,18 @@ static bool is_hidden(const Samples *samples, const Burden *burden, const GArray
     return false;
 }
 
-static bool is_several(const Ini *settings, const Section *section, const char *key)
+static bool is_several(const Section *section, const char *key)
 {
-    const char *count = settings_value(settings, section->title, key);
-    return count && !g_str_equal(count, "1");
+    return !g_str_equal(written_value_or(section, key, "1"), "1");
 }
 
 static bool has_split_publications(const Samples *samples, const GArray *rows)
 {
     for (guint i = 0; i < rows->len; i++) {
         RowId row = group_row(rows, i);
-        const Ini *settings = settings_of(samples, row.variant, row.point);
-        g_autoptr(GPtrArray) streams = settings_sections(settings, "workload");
+        g_autoptr(GPtrArray) streams = settings_sections(settings_of(samples, row.variant, row.point), "workload");
         for (guint w = 0; w < streams->len; w++)
-            if (is_several(settings, streams->pdata[w], "packets") ||
-                is_several(settings, streams->pdata[w], "packet-groups"))
+            if (is_several(streams->pdata[w], "packets") || is_several(streams->pdata[w], "packet-groups"))
                 return true;
     }
     return false;

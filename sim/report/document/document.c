@@ -301,8 +301,7 @@ static void add_span(Passage *passage, Span span)
 
 void passage_text(Passage *passage, const char *format, ...)
 {
-    g_autofree char *text = formatted_arguments(format);
-    add_span(passage, (Span){ .text = g_steal_pointer(&text) });
+    add_span(passage, (Span){ .text = formatted_arguments(format) });
 }
 
 void passage_emphasis(Passage *passage, const char *text)

@@ -24,10 +24,7 @@ static const char *value_of(const Relays *relays, const char *key)
         return NULL;
 
     g_autofree char *path = g_strconcat("protocol.", key, NULL);
-    const char *text = written_value(relays->set, path);
-    if (!text)
-        text = written_value(relays->protocol, key);
-    return text ? text : param->fallback;
+    return written_value_or(relays->set, path, written_value_or(relays->protocol, key, param->fallback));
 }
 
 static bool has_choice(const Relays *relays, const char *key, const char *choice)

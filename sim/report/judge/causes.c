@@ -204,16 +204,6 @@ static bool was_stored_with_label(const char *topic, const char *version)
     return is_overload && strverscmp(version, "0.7") < 0;
 }
 
-/* Texts that differ only in their numbers give the same reason.  Free the result. */
-static char *without_numbers(const char *text)
-{
-    GString *rest = g_string_new("");
-    for (const char *c = text; *c; c++)
-        if (!strchr(G_CSET_DIGITS ".", *c))
-            g_string_append_c(rest, *c);
-    return g_string_free(rest, FALSE);
-}
-
 /* A failure has one topic, but may have had no effect for another reason in each run.  Returns the first text of the
  * variant with this reason, which `firsts` owns; NULL for other topics. */
 static const char *reason_of(const Remark *remark, GHashTable *firsts)
@@ -222,7 +212,9 @@ static const char *reason_of(const Remark *remark, GHashTable *firsts)
         !g_str_has_prefix(remark->topic, REMARK_CHANCE REMARK_FAILURE))
         return NULL;
 
-    g_autofree char *wording = without_numbers(remark->text);
+    /* Texts that differ only in their numbers give the same reason. */
+    g_auto(GStrv) between_numbers = g_strsplit_set(remark->text, G_CSET_DIGITS ".", -1);
+    g_autofree char *wording = g_strjoinv("", between_numbers);
     g_autofree char *key = g_strdup_printf("%u %s\n%s", remark->variant, remark->topic, wording);
     if (!g_hash_table_contains(firsts, key))
         g_hash_table_insert(firsts, g_strdup(key), g_strdup(remark->text));

@@ -15,7 +15,6 @@ GArray *crossover_find(const Samples *samples, const Finding *findings)
 {
     GArray *found = g_array_new(FALSE, FALSE, sizeof(Crossover));
     int earlier = -1; /* previous point at which the variants differ; -1: none */
-    Estimate at_earlier = { 0 };
     g_autoptr(GArray) ties = g_array_new(FALSE, FALSE, sizeof(guint)); /* the points since then at which they are equal */
 
     for (guint i = 0; i < samples->points->len; i++) {
@@ -31,7 +30,7 @@ GArray *crossover_find(const Samples *samples, const Finding *findings)
             continue;
         }
 
-        if (earlier >= 0 && (here.value > 0) != (at_earlier.value > 0)) {
+        if (earlier >= 0 && (here.value > 0) != (findings[earlier].paired.difference.value > 0)) {
             bool certain = decision_is_certain(findings[earlier].decision) && decision_is_certain(findings[p].decision);
             Crossover crossover = { (guint)earlier, p, certain };
             if (ties->len) {
@@ -41,7 +40,6 @@ GArray *crossover_find(const Samples *samples, const Finding *findings)
             g_array_append_val(found, crossover);
         }
         earlier = (int)p;
-        at_earlier = here;
         g_array_set_size(ties, 0);
     }
     return found;

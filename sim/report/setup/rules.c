@@ -120,12 +120,6 @@ bool transports_are_connections(const Description *setup)
     return setup->transports == BY_CONNECTIONS;
 }
 
-/* The measured transports leave out a communication model. */
-static bool has_carrier(const Description *setup, guint i)
-{
-    return row_has_carrier(setup->samples, *description_row(setup, i));
-}
-
 /* The key decides only if the transport was not measured. */
 static bool have_same_transport(const Description *setup, guint a, guint b)
 {
@@ -153,7 +147,7 @@ static char *carried_rows_text(const Description *setup)
     for (guint place = 0; place < setup->variants; place++) {
         guint passed = 0;
         for (guint i = place; i < setup->rows->len; i += setup->variants)
-            passed += has_carrier(setup, i);
+            passed += row_has_carrier(setup->samples, *description_row(setup, i));
 
         g_autofree char *name = phrase_unbroken(samples_label(setup->samples, description_row(setup, place)->variant));
         g_autofree char *label = g_strdup_printf("\"%s\"", name);
@@ -180,11 +174,12 @@ static void explain_transport(const Description *setup, GPtrArray *footnotes)
         g_strdup("Setting [protocol]" NO_BREAK "over" NO_BREAK "=" NO_BREAK "connection gives connections to all.");
 }
 
+/* The measured transports leave out a communication model. */
 static void explain_carriers(const Description *setup, GPtrArray *footnotes)
 {
     guint carried = 0;
     for (guint i = 0; i < setup->rows->len; i++)
-        carried += has_carrier(setup, i);
+        carried += row_has_carrier(setup->samples, *description_row(setup, i));
     if (!carried)
         return;
 

@@ -271,9 +271,7 @@ Range description_means(const Description *setup, const char *metric)
     Range means = RANGE_EMPTY;
     for (guint i = 0; i < setup->rows->len; i++) {
         const RowId *row = description_row(setup, i);
-        Estimate mean = samples_named(setup->samples, row->variant, row->point, metric);
-        if (mean.count)
-            range_add(&means, mean.value);
+        range_add(&means, samples_named(setup->samples, row->variant, row->point, metric).value);
     }
     return means;
 }

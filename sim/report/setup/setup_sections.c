@@ -25,12 +25,9 @@ static void G_GNUC_PRINTF(2, 3) add_clause(GPtrArray *clauses, const char *forma
     g_autofree char *text = formatted_arguments(format);
 
     g_autofree char *clean = phrase_unbroken(text);
-    g_autoptr(GString) clause = g_string_new(clean);
-    if (g_utf8_strlen(clean, -1) > MAX_CLAUSE_LENGTH) {
-        g_string_truncate(clause, (gsize)(g_utf8_offset_to_pointer(clean, MAX_CLAUSE_LENGTH) - clean));
-        g_string_append(clause, "…");
-    }
-    g_ptr_array_add(clauses, g_strdup(clause->str));
+    glong length = g_utf8_strlen(clean, -1);
+    g_autofree char *start = g_utf8_substring(clean, 0, MIN(length, MAX_CLAUSE_LENGTH));
+    g_ptr_array_add(clauses, g_strconcat(start, length > MAX_CLAUSE_LENGTH ? "…" : "", NULL));
 }
 
 static void add_place(GPtrArray *clauses, const Section *process)

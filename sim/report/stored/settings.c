@@ -249,8 +249,7 @@ static void clear_differences(Ini *shared, const Ini *other)
         const Section *counterpart = ini_section(other, section->type, section->name);
         for (guint e = 0; e < section->entries->len; e++) {
             Entry *entry = &g_array_index(section->entries, Entry, e);
-            const Entry *theirs = counterpart ? section_entry(counterpart, entry->key) : NULL;
-            if (!theirs || g_strcmp0(entry->value, theirs->value) != 0)
+            if (g_strcmp0(entry->value, written_value(counterpart, entry->key)) != 0)
                 entry->value = NULL;
         }
     }

@@ -71,13 +71,6 @@ static const char *words_in(const Term *terms, const KeyPath *path)
     return NULL;
 }
 
-/* Returns the key if it belongs to the kind; NULL if the whole section has it. */
-static const Param *param_of_kind(const KeyPath *path)
-{
-    const Variant *kind = kind_named(path->section, path->kind);
-    return kind ? params_find(kind->params, path->key) : NULL;
-}
-
 static char *owner_of(const KeyPath *path, bool names_section)
 {
     const SectionKind *section = section_kind(path->section);
@@ -96,7 +89,8 @@ const char *key_term(const char *section, const char *kind, const char *key)
 {
     KeyPath path = { section, NULL, kind, key };
     const char *term = words_in(whole_titles, &path);
-    return term ? term : key_fact_value(param_of_kind(&path), KEY_HEADING);
+    const Variant *owner = term ? NULL : kind_named(section, kind);
+    return owner ? key_fact_value(params_find(owner->params, key), KEY_HEADING) : term;
 }
 
 static char *title_of(const KeyPath *path, bool names_section)

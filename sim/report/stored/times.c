@@ -5,6 +5,7 @@
 
 #include "core/compare.h"
 #include "core/declared.h"
+#include "core/hash.h"
 #include "core/metric_text.h"
 #include "experiment/database/unpack.h"
 #include "report/interval/delivery_interval.h"
@@ -46,36 +47,26 @@ SimTime row_deadline(const Samples *samples, RowId row)
 
 /* ---- reading ---- */
 
-/* Maps the name of a histogram to an array with an entry for each row, which maps a replication to its RunTimes. */
+/* Maps the name of a histogram to a table that maps a row and a replication (guint64) to their RunTimes. */
 typedef GHashTable Histograms;
-
-static void by_replication_free(gpointer runs)
-{
-    if (runs)
-        g_hash_table_unref(runs);
-}
 
 static RunTimes *histograms_find(Histograms *histograms, const char *name, guint row, uint32_t replication)
 {
-    const GPtrArray *rows = g_hash_table_lookup(histograms, name);
-    return rows && rows->pdata[row] ? g_hash_table_lookup(rows->pdata[row], GUINT_TO_POINTER(replication)) : NULL;
+    GHashTable *runs = g_hash_table_lookup(histograms, name);
+    guint64 key = (guint64)row << 32 | replication;
+    return runs ? g_hash_table_lookup(runs, &key) : NULL;
 }
 
-static GHashTable *runs_with(Histograms *histograms, const Samples *samples, const char *name, guint row)
+static void histograms_add(Histograms *histograms, const char *name, guint row, uint32_t replication, RunTimes *times)
 {
-    GPtrArray *rows = g_hash_table_lookup(histograms, name);
-    if (!rows) {
-        rows = g_ptr_array_new_with_free_func(by_replication_free);
-        g_ptr_array_set_size(rows, (gint)row_count(samples));
-        g_hash_table_insert(histograms, g_strdup(name), rows);
-    }
+    if (!g_hash_table_contains(histograms, name))
+        g_hash_table_insert(histograms, g_strdup(name), g_hash_table_new_full(hash_u64, g_int64_equal, g_free, g_free));
 
-    if (!rows->pdata[row])
-        rows->pdata[row] = g_hash_table_new_full(NULL, NULL, NULL, g_free);
-    return rows->pdata[row];
+    guint64 key = (guint64)row << 32 | replication;
+    g_hash_table_insert(g_hash_table_lookup(histograms, name), g_memdup2(&key, sizeof key), times);
 }
 
-static void add_run(Histograms *histograms, const Samples *samples, guint row, uint32_t replication, const GArray *bins)
+static void add_run(Histograms *histograms, guint row, uint32_t replication, const GArray *bins)
 {
     for (guint first = 0, end = 0; first < bins->len; first = end) {
         const HistogramRow *bin = &g_array_index(bins, HistogramRow, first);
@@ -83,8 +74,7 @@ static void add_run(Histograms *histograms, const Samples *samples, guint row, u
             end++;
 
         if (histogram_has_times(bin->name))
-            g_hash_table_insert(runs_with(histograms, samples, bin->name, row), GUINT_TO_POINTER(replication),
-                                run_times_new(bin, end - first));
+            histograms_add(histograms, bin->name, row, replication, run_times_new(bin, end - first));
     }
 }
 
@@ -110,7 +100,7 @@ static Histograms *histograms_of(const Samples *samples)
     if (samples->histograms)
         return samples->histograms;
 
-    Histograms *histograms = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, (GDestroyNotify)g_ptr_array_unref);
+    Histograms *histograms = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, (GDestroyNotify)g_hash_table_unref);
     g_autoptr(Unpacker) unpacker = unpacker_of_histograms(samples->db);
     g_autoptr(sqlite3_stmt) run =
         query_of_runs(samples, "SELECT id, variant, point, replication FROM run WHERE " QUERY_RUNS, NULL);
@@ -119,7 +109,7 @@ static Histograms *histograms_of(const Samples *samples)
         bool is_known = samples_find_row(samples, query_text(run, 1), query_text(run, 2), &row);
         const GArray *bins = is_known ? unpacker_rows(unpacker, sqlite3_column_int64(run, 0)) : NULL;
         if (bins)
-            add_run(histograms, samples, row_index(samples, row), (uint32_t)sqlite3_column_int64(run, 3), bins);
+            add_run(histograms, row_index(samples, row), (uint32_t)sqlite3_column_int64(run, 3), bins);
     }
 
     for (guint m = 0; m < samples->metrics->len; m++)
@@ -133,9 +123,6 @@ static Histograms *histograms_of(const Samples *samples)
 static void row_times_free(gpointer data)
 {
     RowTimes *times = data;
-    if (!times)
-        return;
-
     g_array_unref(times->cases);
     g_array_unref(times->longest);
     g_ptr_array_unref(times->runs);
@@ -198,17 +185,16 @@ const RowTimes *times_of_row(const Samples *samples, RowId row, const char *metr
     const char *histogram = histogram_of(metric);
     g_assert(histogram);
 
-    GPtrArray *rows = g_dataset_get_data(samples, histogram);
+    GHashTable *rows = g_dataset_get_data(samples, histogram);
     if (!rows) {
-        rows = g_ptr_array_new_with_free_func(row_times_free);
-        g_ptr_array_set_size(rows, (gint)row_count(samples));
-        g_dataset_set_data_full(samples, histogram, rows, (GDestroyNotify)g_ptr_array_unref);
+        rows = g_hash_table_new_full(NULL, NULL, NULL, row_times_free);
+        g_dataset_set_data_full(samples, histogram, rows, (GDestroyNotify)g_hash_table_unref);
     }
 
-    guint index = row_index(samples, row);
-    if (!rows->pdata[index])
-        rows->pdata[index] = row_times_new(samples, row, metric, histogram);
-    return rows->pdata[index];
+    gpointer key = GUINT_TO_POINTER(row_index(samples, row));
+    if (!g_hash_table_contains(rows, key))
+        g_hash_table_insert(rows, key, row_times_new(samples, row, metric, histogram));
+    return g_hash_table_lookup(rows, key);
 }
 
 bool times_are_stored(const Samples *samples, const char *metric)

@@ -37,26 +37,25 @@ int differences_order(const Samples *samples, RowPair one, RowPair other)
 
 /* ---- names ---- */
 
-/* The name of a row's variant, or its value of the compared key.  Free it. */
-static char *differences_name(const DifferenceTable *content, RowId row)
+/* The name of a row's variant, or its value of the compared key. */
+static const char *differences_name(const DifferenceTable *content, RowId row)
 {
     const Samples *samples = content->samples;
     guint key = content->baseline.key;
     if (content->baseline.is_swept)
-        return g_strdup(sweep_short_text(sweep_key(samples, key), sweep_value(samples, row.point, key)));
-    return g_strdup(samples_label(samples, row.variant));
+        return sweep_short_text(sweep_key(samples, key), sweep_value(samples, row.point, key));
+    return samples_label(samples, row.variant);
 }
 
 char *differences_colored_name(const DifferenceTable *content, RowId row)
 {
-    g_autofree char *name = differences_name(content, row);
-    return content->baseline.is_swept ? g_steal_pointer(&name) : layout_variant(name, row.variant);
+    const char *name = differences_name(content, row);
+    return content->baseline.is_swept ? g_strdup(name) : layout_variant(name, row.variant);
 }
 
 static bool fits_heading(const DifferenceTable *content, RowId row)
 {
-    g_autofree char *name = differences_name(content, row);
-    g_autoptr(GPtrArray) lines = layout_wrap(name, MAX_NAME_WIDTH);
+    g_autoptr(GPtrArray) lines = layout_wrap(differences_name(content, row), MAX_NAME_WIDTH);
     return layout_widest(lines) <= MAX_NAME_WIDTH;
 }
 
@@ -118,8 +117,8 @@ void differences_add_label_columns(Table *table, const DifferenceTable *content)
 
 static void add_number_columns(Table *table, const DifferenceTable *content, Columns has)
 {
-    g_autofree char *base = differences_name(content, differences_pair(content, 0).base);
-    g_autofree char *other = differences_name(content, differences_pair(content, 0).other);
+    const char *base = differences_name(content, differences_pair(content, 0).base);
+    const char *other = differences_name(content, differences_pair(content, 0).other);
     if (has.rival) {
         g_autofree char *baseline = g_strdup_printf("baseline (%s)", base);
         table_column(table, 'r', content->baseline.is_swept ? "this setting" : "this variant", "");

@@ -12,8 +12,7 @@
 
 static bool has_value(const Section *section, const char *key, const char *value)
 {
-    const Entry *entry = section_entry(section, key);
-    return entry && g_ascii_strcasecmp(entry->value, value) == 0;
+    return g_ascii_strcasecmp(written_value_or(section, key, ""), value) == 0;
 }
 
 static bool has_default(const Section *section, const char *key, const char *usual)
@@ -180,8 +179,7 @@ typedef bool ClientTest(const Ini *settings, const Section *client);
 
 static bool retransmits(const Ini *settings, const Section *client)
 {
-    const Entry *servers = section_entry(client, "rpc");
-    g_auto(GStrv) names = parse_list(servers ? servers->value : "");
+    g_auto(GStrv) names = parse_list(written_value_or(client, "rpc", ""));
     for (char **name = names; *name; name++) {
         g_autofree char *title = g_strconcat("rpc ", *name, NULL);
         const Section *server = settings_section(settings, title);
