@@ -19,16 +19,11 @@ bool checkpoint_handle(World *world, Checkpoint checkpoint)
 static void repairs_schedule(World *world)
 {
     enum { MAX_SECTIONS = 100 };
-    const GArray *changes = world->changes->list;
     bool awaited[MAX_SECTIONS] = { false };
-    guint left = 0;
-    for (guint i = 0; i < MIN(world->scenario->failures->len, MAX_SECTIONS); i++) {
+    for (guint i = 0; i < MIN(world->scenario->failures->len, MAX_SECTIONS); i++)
         awaited[i] = failure_record(world, i)->counts && !failure_record(world, i)->recurs;
-        left += awaited[i];
-    }
 
-    for (guint i = 0; i < changes->len && left; i++) {
-        const Change *change = &g_array_index(changes, Change, i);
+    FOR_CHANGES (change, world) {
         bool connects = change->type == CHANGE_NODE || change->type == CHANGE_LINK || change->type == CHANGE_PARTITION;
         bool is_awaited = change->section < MAX_SECTIONS && awaited[change->section];
         if (!change->up || !connects || change->time <= world->warmup || !is_awaited)
@@ -36,7 +31,6 @@ static void repairs_schedule(World *world)
 
         engine_at(world->engine, change->time, EVENT_MARK, 0, 0, CHECKPOINT_REPAIR);
         awaited[change->section] = false;
-        left--;
     }
 }
 

@@ -152,11 +152,9 @@ void failure_record_add(FailureRecord *record, FailurePeriod failure, bool hits)
 /* A replay has ended when it has been quiet for longer than ever before. */
 static SimTime replay_end(const World *world, guint section)
 {
-    const GArray *changes = world->changes->list;
     SimTime latest = -1;
     SimTime longest = 0;
-    for (guint i = 0; i < changes->len; i++) {
-        const Change *change = &g_array_index(changes, Change, i);
+    FOR_CHANGES (change, world) {
         if (change->up || change->section != section)
             continue;
 

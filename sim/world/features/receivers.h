@@ -12,5 +12,3 @@ void receivers_keep(World *world, PublicationState *publication);
 
 /* True if the node has an evaluated publication. */
 bool receivers_include(const World *world, const PublicationState *publication, NodeId node);
-
-void receivers_free(Publications *publishing);

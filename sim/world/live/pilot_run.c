@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "world/live/pilot_run.h"
 
+#include "graph/edges.h"
 #include "registry/quiet.h"
 #include "world/host/models.h"
 #include "world/live/live_overlay.h"
@@ -26,20 +27,18 @@ GPtrArray *pilot_run_snapshots(const World *world)
 /* Two nodes have a link if at least one of them has the other as its neighbor. */
 static Topology *overlay_now(const World *world)
 {
-    g_autoptr(GArray) a = g_array_new(FALSE, FALSE, sizeof(NodeId)), b = g_array_new(FALSE, FALSE, sizeof(NodeId));
+    Edges edges = { 0 };
     for (NodeId v = 0; v < world->nodes; v++) {
         const View *view = &world->live_nodes->views[v];
         for (uint32_t i = 0; i < view->count; i++) {
             NodeId to = view->links[i].to;
             if (!bit_get(world->up, to) || (to < v && live_is_neighbor(world, to, v)))
                 continue;
-            g_array_append_val(a, v);
-            g_array_append_val(b, to);
+            edges_add(&edges, v, to);
         }
     }
 
-    return topology_new(world->nodes,
-                        graph_new(world->nodes, (NodeId *)(void *)a->data, (NodeId *)(void *)b->data, a->len));
+    return topology_new(world->nodes, edges_graph(&edges, world->nodes));
 }
 
 static Topology *pilot_run_simulate(const World *real, PilotRun *pilot_run)

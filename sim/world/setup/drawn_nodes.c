@@ -57,19 +57,15 @@ static bool named_set_is_drawn(const World *world, const char *name)
     return named && set_is_drawn(world, named);
 }
 
-static bool group_is_drawn(const World *world, const char *name)
-{
-    const Group *group = scenario_group(world->scenario, name);
-    return group && nodes_are_drawn(world, &group->members);
-}
-
 bool nodes_are_drawn(const World *world, const Nodes *nodes)
 {
     g_auto(GStrv) places = nodes_place_patterns(world->scenario, nodes);
     if (places)
         return places_are_drawn(world, (const char *const *)places);
-    if (nodes->kind == NODES_MEMBERS)
-        return group_is_drawn(world, nodes->group);
+    if (nodes->kind == NODES_MEMBERS) {
+        const Group *group = scenario_group(world->scenario, nodes->group);
+        return group && nodes_are_drawn(world, &group->members);
+    }
     if (nodes->group) /* also after sets_substitute() */
         return named_set_is_drawn(world, nodes->group);
 

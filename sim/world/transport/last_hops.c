@@ -14,11 +14,6 @@ static void last_hops_prepare(World *world)
     world->last_hops = pays && !plain_path ? g_new0(LastHop, world->nodes) : NULL;
 }
 
-static void last_hops_divide(World *whole, World *shard)
-{
-    last_hops_prepare(shard);
-}
-
 static void last_hops_free(World *world)
 {
     g_clear_pointer(&world->last_hops, g_free);
@@ -26,7 +21,7 @@ static void last_hops_free(World *world)
 
 const Module module_last_hops = {
     .prepare = last_hops_prepare,
-    .divide = last_hops_divide,
+    .prepare_shard = last_hops_prepare,
     .free_shard = last_hops_free,
     .free = last_hops_free,
 };

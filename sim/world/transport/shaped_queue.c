@@ -4,10 +4,6 @@
 #include "world/transport/connection_state.h"
 #include "world/transport/pair_table.h"
 
-typedef struct {
-    uint32_t of[PRIORITIES];
-} ShapedCounts;
-
 static bool is_limited(const World *world, const Waiting *waiting)
 {
     bool is_connected = world->bodies.list[waiting->body].message.flags & MESSAGE_CONNECTED;
@@ -20,8 +16,8 @@ bool shaped_queue_is_full(const World *world, NodeId node, const Waiting *waitin
         return false;
 
     /* If no message waits for tokens, the connection applies the limit itself. */
-    const ShapedCounts *counts = pair_table_find(world->access->shaped, node, waiting->other);
-    uint32_t queued = counts ? counts->of[waiting->priority] : 0;
+    const uint32_t *counts = pair_table_find(world->access->shaped, node, waiting->other);
+    uint32_t queued = counts ? counts[waiting->priority] : 0;
     if (!queued)
         return false;
 
@@ -40,6 +36,6 @@ void shaped_queue_count(World *world, NodeId node, const Waiting *waiting, int c
     if (!access->shaped)
         access->shaped = pair_table_new();
 
-    ShapedCounts *counts = pair_table_get(access->shaped, node, waiting->other, sizeof *counts);
-    counts->of[waiting->priority] += (uint32_t)change;
+    uint32_t *counts = pair_table_get(access->shaped, node, waiting->other, PRIORITIES * sizeof *counts);
+    counts[waiting->priority] += (uint32_t)change;
 }

@@ -44,17 +44,13 @@ static void healings_read(LastingFailures *lasting, SimTime patience)
         lasting->spared[word] &= ~churned[word];
 }
 
-static const ActiveDisturbance *active_at(const Disturbances *all, guint i)
-{
-    return &g_array_index(all->list, ActiveDisturbance, g_array_index(all->active, uint32_t, i));
-}
-
 static void pauses_read(LastingFailures *lasting)
 {
     const World *world = lasting->world;
     const Disturbances *all = world->disturbances;
     for (guint i = 0; world->pauses && i < all->active->len; i++) {
-        const ActiveDisturbance *active = active_at(all, i);
+        uint32_t index = g_array_index(all->active, uint32_t, i);
+        const ActiveDisturbance *active = &g_array_index(all->list, ActiveDisturbance, index);
         if (g_strcmp0(active->what.kind, PAUSE_KIND) != 0 || heals(lasting, active->failure))
             continue;
 

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "graph/edges.h"
 #include "protocol/built_in.h"
 #include "protocol/contacts.h"
 #include "scenario/effect/effects.h"
@@ -58,16 +59,13 @@ static const ContactRules *rules_of(const World *world)
 /* Returns the present links of a dynamic overlay, each in both directions. */
 static Graph *views_as_graph(const World *world)
 {
-    g_autoptr(GArray) from = g_array_new(FALSE, FALSE, sizeof(NodeId));
-    g_autoptr(GArray) to = g_array_new(FALSE, FALSE, sizeof(NodeId));
+    Edges edges = { 0 };
     for (NodeId v = 0; v < world->nodes; v++) {
         const View *view = &world->live_nodes->views[v];
-        for (uint32_t i = 0; i < view->count; i++) {
-            g_array_append_val(from, v);
-            g_array_append_val(to, view->links[i].to);
-        }
+        for (uint32_t i = 0; i < view->count; i++)
+            edges_add(&edges, v, view->links[i].to);
     }
-    return graph_new(world->nodes, (const void *)from->data, (const void *)to->data, from->len);
+    return edges_graph(&edges, world->nodes);
 }
 
 /* ---- one link ---- */

@@ -4,6 +4,7 @@
 #include <math.h>
 #include <string.h>
 
+#include "core/memory.h"
 #include "graph/shape.h"
 #include "protocol/fail.h"
 #include "world/availability.h"
@@ -52,8 +53,8 @@ static Graph *views_now(const World *world)
         views->room += count;
     }
 
-    views->first = g_new0(uint32_t, views->nodes + 1);
-    views->links = g_new(Link, (size_t)views->room + 1);
+    views->first = big_new((size_t)views->nodes + 1, sizeof *views->first);
+    views->links = big_new((size_t)views->room + 1, sizeof *views->links);
     for (NodeId v = 0; v < world->nodes; v++) {
         if (number[v] == NODE_NONE)
             continue;
@@ -66,13 +67,6 @@ static Graph *views_now(const World *world)
     return views;
 }
 
-static void views_free(Graph *views)
-{
-    g_free(views->first);
-    g_free(views->links);
-    g_free(views);
-}
-
 static Values values_measure(World *world, uint32_t step)
 {
     uint32_t up = members_up(world, 0, world->up);
@@ -82,11 +76,10 @@ static Values values_measure(World *world, uint32_t step)
         return (Values){ { up > 2 ? 1 : 0, up > 1 ? 1 : NAN } };
 
     g_autoptr(GError) error = NULL;
-    Graph *views = views_now(world);
+    g_autoptr(Graph) views = views_now(world);
     Values values = { { NAN, shape_path_length(views, world->seed, step) } };
     if (!shape_clustering(views, &values.of[CLUSTERING], &error))
         node_fail(world_node(world, 0), "%s", error->message);
-    views_free(views);
     return values;
 }
 

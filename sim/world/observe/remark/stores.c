@@ -214,15 +214,6 @@ static void record_needed_size(World *world, const Param *store, StoreDemand dem
     g_array_append_val(world->result->histograms, row);
 }
 
-static void complete_note(World *world, RemarkRow *row, const Param *store)
-{
-    StoreDemand demand = stores_demand(world);
-    g_autoptr(GString) text = g_string_new(row->text);
-    append_advice(text, world, store, demand);
-    row->text = result_text(world->result, text->str);
-    record_needed_size(world, store, demand);
-}
-
 void remarks_of_stores(World *world)
 {
     /* A larger store does not cure an overload. */
@@ -240,7 +231,11 @@ void remarks_of_stores(World *world)
         if (!can_help) {
             g_array_remove_index(remarks, i);
         } else if (store) {
-            complete_note(world, row, store);
+            StoreDemand demand = stores_demand(world);
+            g_autoptr(GString) text = g_string_new(row->text);
+            append_advice(text, world, store, demand);
+            row->text = result_text(world->result, text->str);
+            record_needed_size(world, store, demand);
         }
     }
 }
