@@ -8,9 +8,6 @@ typedef struct {
     GObject parent;
     gsize passed;
 } LiveGate;
-typedef struct {
-    GObjectClass parent;
-} LiveGateClass;
 
 static GConverterResult pass(GConverter *converter, const void *in, gsize in_size, void *out, gsize out_size,
                              GConverterFlags flags, gsize *read, gsize *written, GError **error)
@@ -51,7 +48,7 @@ static GType gate_type(void)
     static GType type;
     if (type)
         return type;
-    type = g_type_register_static_simple(G_TYPE_OBJECT, "BanyanLiveGate", sizeof(LiveGateClass), NULL, sizeof(LiveGate),
+    type = g_type_register_static_simple(G_TYPE_OBJECT, "BanyanLiveGate", sizeof(GObjectClass), NULL, sizeof(LiveGate),
                                          NULL, 0);
     g_type_add_interface_static(type, G_TYPE_CONVERTER, &(GInterfaceInfo){ .interface_init = fill_interface });
     return type;

@@ -9,7 +9,6 @@
 
 bool live_server_run(LiveWorld *world, const char *address, guint port, void (*ready)(const char *url), GError **error)
 {
-    (void)world, (void)address, (void)port, (void)ready;
     return error_set(error, SIM_ERROR_MACHINE,
                      "live: the program was built without libsoup 3; install libsoup-3.0-dev and build again");
 }
@@ -74,7 +73,6 @@ static void serve_page(SoupServer *server, SoupServerMessage *message, const cha
                        gpointer data)
 {
     const Live *live = data;
-    (void)server, (void)query;
     SoupMessageHeaders *headers = soup_server_message_get_response_headers(message);
     live_gate_open(gate_of(message));
     if (!is_trusted(live, message) || strcmp(path, live->path) != 0) {
@@ -163,7 +161,6 @@ static void joined(SoupServer *server, SoupServerMessage *message, const char *p
                    gpointer data)
 {
     Live *live = data;
-    (void)server, (void)path;
     if (!is_trusted(live, message) || live->viewers->len >= MOST_VIEWERS) {
         soup_websocket_connection_close(viewer, SOUP_WEBSOCKET_CLOSE_POLICY_VIOLATION, NULL);
         return;

@@ -7,15 +7,6 @@
 #include "web/page/page_private.h"
 #include "web/page/page_why.h"
 
-struct PageFigures {
-    GPtrArray *files;    /* char * */
-    GArray *entries;     /* a PlotEntry for each file */
-    GPtrArray *captions; /* and a ReportCaption * */
-    GArray *list;        /* the ReportFigure that joins these two */
-    char *temporary;     /* the directory of the images that HTML embeds; else NULL */
-    GError *missing;     /* why a figure is missing, or NULL */
-};
-
 void page_figures_free(PageFigures *figures)
 {
     temporary_directory_free(figures->temporary);
@@ -27,34 +18,24 @@ void page_figures_free(PageFigures *figures)
     g_free(figures);
 }
 
-static void draw_for_html(const Page *page, PageFigures *figures)
+static void draw_for_html(const Page *page, PlotOrder order, PageFigures *figures)
 {
     figures->temporary = temporary_directory_new(&figures->missing);
-    PlotOrder order = { .directory = figures->temporary,
-                        .format = "svg",
-                        .captions = figures->captions,
-                        .entries = figures->entries,
-                        .for_page = true,
-                        .add_figures = plot_choice_sensitivity,
-                        .draw_why = page_why_figure,
-                        .why_data = page->why };
+    order.directory = figures->temporary;
+    order.format = "svg";
+    order.for_page = true;
 
     if (figures->temporary)
         (void)plot_samples(&order, page->samples, figures->files, &figures->missing);
 }
 
-static bool draw_for_document(const Page *page, const PageOrder *report, PageFigures *figures, GError **error)
+static bool draw_for_document(const PageOrder *report, PlotOrder order, PageFigures *figures, GError **error)
 {
-    PlotOrder order = { .results = report->results,
-                        .scenario = report->scenario,
-                        .without = report->without,
-                        .beside = report->directory,
-                        .format = report->format == TABLE_LATEX ? "pdf" : "svg",
-                        .entries = figures->entries,
-                        .captions = figures->captions,
-                        .add_figures = plot_choice_sensitivity,
-                        .draw_why = page_why_figure,
-                        .why_data = page->why };
+    order.results = report->results;
+    order.scenario = report->scenario;
+    order.without = report->without;
+    order.beside = report->directory;
+    order.format = report->format == TABLE_LATEX ? "pdf" : "svg";
 
     if (!plot_results(&order, figures->files, &figures->missing) && !figures->files->len) {
         g_propagate_error(error, g_steal_pointer(&figures->missing));
@@ -85,9 +66,14 @@ PageFigures *page_figures_new(const Page *page, const PageOrder *order, GError *
     if (page->samples->error || !plot_gnuplot_ready(&figures->missing))
         return g_steal_pointer(&figures);
 
+    PlotOrder plots = { .entries = figures->entries,
+                        .captions = figures->captions,
+                        .add_figures = plot_choice_sensitivity,
+                        .draw_why = page_why_figure,
+                        .why_data = page->why };
     if (order->format == TABLE_HTML)
-        draw_for_html(page, figures);
-    else if (!draw_for_document(page, order, figures, error))
+        draw_for_html(page, plots, figures);
+    else if (!draw_for_document(order, plots, figures, error))
         return NULL;
 
     /* A report without its figures must not replace a complete one. */
@@ -98,19 +84,4 @@ PageFigures *page_figures_new(const Page *page, const PageOrder *order, GError *
 
     list_figures(figures);
     return g_steal_pointer(&figures);
-}
-
-const char *page_figures_fault(const PageFigures *figures)
-{
-    return figures->missing ? figures->missing->message : NULL;
-}
-
-const GArray *page_figures_list(const PageFigures *figures)
-{
-    return figures->list;
-}
-
-bool page_figures_are_embedded(const PageFigures *figures)
-{
-    return figures->temporary != NULL;
 }

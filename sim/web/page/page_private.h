@@ -6,7 +6,14 @@
 #include "report/summary/summary.h"
 #include "web/page/page.h"
 
-typedef struct PageFigures PageFigures;
+typedef struct {
+    GPtrArray *files;    /* char * */
+    GArray *entries;     /* a PlotEntry for each file */
+    GPtrArray *captions; /* and a ReportCaption * */
+    GArray *list;        /* the ReportFigure that joins these two, in the order of `plot` */
+    char *temporary;     /* the directory of the images that HTML embeds; else NULL */
+    GError *missing;     /* why a figure is missing, or NULL */
+} PageFigures;
 
 typedef struct {
     Document *document;
@@ -56,15 +63,6 @@ void page_add_appendix(const Page *page);
 PageFigures *page_figures_new(const Page *page, const PageOrder *order, GError **error);
 void page_figures_free(PageFigures *figures);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC(PageFigures, page_figures_free)
-
-/* Returns all figures (ReportFigure), in the order of `plot`. */
-const GArray *page_figures_list(const PageFigures *figures);
-
-/* True if the document embeds the images. */
-bool page_figures_are_embedded(const PageFigures *figures);
-
-/* Says why a figure is missing; NULL if none is. */
-const char *page_figures_fault(const PageFigures *figures);
 
 /* Adds a sentence on the worst steps of a figure over time, if it has any. */
 void page_state_extremes(Passage *passage, const ReportFigure *figure);

@@ -108,8 +108,8 @@ static void add_results(const Page *page)
         passage_text(passage, "the results.");
 
     page_add_figures(page, SUBJECT_RESULTS, document_passage(page->document));
-    if (page_figures_fault(page->figures))
-        document_paragraph(page->document, "%s", page_figures_fault(page->figures));
+    if (page->figures->missing)
+        document_paragraph(page->document, "%s", page->figures->missing->message);
     add_goals(page);
 }
 

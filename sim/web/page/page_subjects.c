@@ -44,7 +44,7 @@ static FigureSubject subject_of(const Samples *samples, const PlotEntry *figure)
 /* Returns NULL if there is none. */
 static const ReportFigure *figure_named(const Page *page, const char *name)
 {
-    const GArray *figures = page_figures_list(page->figures);
+    const GArray *figures = page->figures->list;
     for (guint i = 0; i < figures->len; i++)
         if (g_str_equal(g_array_index(figures, ReportFigure, i).entry->name, name))
             return &g_array_index(figures, ReportFigure, i);
@@ -119,7 +119,7 @@ static void add_figure(const Page *page, const ReportFigure *figure)
     const ReportFigure *narrow = figure_named(page, narrow_name);
     guint number = document_count(page->document, FLOAT_FIGURE) + 1;
 
-    bool is_embedded = page_figures_are_embedded(page->figures);
+    bool is_embedded = page->figures->temporary != NULL;
     g_autofree char *html = is_embedded ? page_image(figure, narrow, number) : NULL;
     bool is_wide = entry->rank == PLOT_MAIN || entry->width > widest_in_column;
     document_figure(page->document, (DocumentFigure){ entry->name, figure->caption, html, is_wide });
@@ -151,7 +151,7 @@ static bool is_due(const Page *page, const ReportFigure *figure, FigureSubject s
 
 void page_add_first_figure(const Page *page)
 {
-    const GArray *figures = page_figures_list(page->figures);
+    const GArray *figures = page->figures->list;
     g_autoptr(GPtrArray) group = g_ptr_array_new();
     for (FigureSubject subject = SUBJECT_OWN; subject <= SUBJECT_RESULTS; subject++) {
         for (guint i = 0; i < figures->len && !group->len; i++) {
@@ -166,7 +166,7 @@ void page_add_first_figure(const Page *page)
 
 void page_add_figures(const Page *page, FigureSubject subject, Passage *introduction)
 {
-    const GArray *figures = page_figures_list(page->figures);
+    const GArray *figures = page->figures->list;
     g_autoptr(GPtrArray) group = g_ptr_array_new();
     for (guint i = 0; i < figures->len; i++) {
         ReportFigure *figure = &g_array_index(figures, ReportFigure, i);
