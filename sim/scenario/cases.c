@@ -47,10 +47,7 @@ bool cases_add_section(const Layers *layers, const char *title)
     if (!strchr(title, ' ') || !any_layer_sets(layers->of_cases, title, NULL))
         return false;
 
-    for (guint i = 0; i < layers->of_runs->len; i++)
-        if (g_str_equal(((const Section *)layers->of_runs->pdata[i])->title, title))
-            return false;
-    return !any_layer_sets(layers->of_variants, title, NULL);
+    return !layer_gives(layers->file, title, NULL) && !any_layer_sets(layers->of_variants, title, NULL);
 }
 
 bool cases_own_key(const Layers *layers, const char *title, const char *key)

@@ -45,8 +45,7 @@ GroupOverlay scenario_effective_overlay(const Scenario *scenario)
 bool routes_need_all_nodes(const Scenario *scenario)
 {
     bool has_own_graph = scenario_group_overlay(scenario) == GROUP_MEMBERS_ONLY && !scenario_overlay(scenario)->live;
-    return !has_own_graph &&
-           condition_holds(&(Subject){ .scenario = scenario }, "a section routes through the overlay");
+    return !has_own_graph && scenario_routes_over_overlay(scenario);
 }
 
 const Group *group_without_own_links(const Scenario *scenario)

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include <string.h>
 
+#include "core/compare.h"
 #include "core/param_text.h"
 #include "scenario/layers.h"
 #include "scenario/own/own.h"
@@ -11,11 +12,6 @@ static void add(GChecksum *sum, const char *text)
     g_autofree char *length = g_strdup_printf("%zu:", strlen(text));
     g_checksum_update(sum, (const guchar *)length, -1);
     g_checksum_update(sum, (const guchar *)text, -1);
-}
-
-static gint by_key(gconstpointer a, gconstpointer b)
-{
-    return strcmp(((const Entry *)a)->key, ((const Entry *)b)->key);
 }
 
 /* [network] takes its latency as a text, which the kind of network then reads. */
@@ -37,7 +33,7 @@ static void add_section(GChecksum *sum, const Section *section, const Scenario *
     }
     /* Ignore sections without keys, except those of communication models: they have an effect even without keys. */
     if (!entries->len && !section->type->model) return;
-    g_array_sort(entries, by_key);
+    g_array_sort(entries, compare_strings); /* by their first member, the key */
     add(sum, section->title);
     for (guint i = 0; i < entries->len; i++) {
         const Entry *entry = &g_array_index(entries, Entry, i);

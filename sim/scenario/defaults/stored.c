@@ -332,30 +332,24 @@ Layers *stored_layers_read(Ini *file, const char *const *overrides, Faults *faul
 
 /* ---- drains ---- */
 
-typedef struct {
-    gint64 run; /* the key; must be the first member */
-    SimTime drain;
-} KnownDrain;
-
-static gint64 run_key(const Plan *plan, uint32_t scenario, uint32_t replication)
+static gpointer run_key(const Plan *plan, uint32_t scenario, uint32_t replication)
 {
-    return (gint64)replication * plan->variant_count * plan->point_count + scenario;
+    return GSIZE_TO_POINTER((gsize)replication * plan->variant_count * plan->point_count + scenario);
 }
 
 void plan_remember_drain(Plan *plan, uint32_t scenario, uint32_t replication, SimTime drain)
 {
     if (!plan->known_drains)
-        plan->known_drains = g_hash_table_new_full(g_int64_hash, g_int64_equal, g_free, NULL);
+        plan->known_drains = g_hash_table_new_full(NULL, NULL, NULL, g_free);
 
-    KnownDrain known = { run_key(plan, scenario, replication), drain };
-    g_hash_table_add(plan->known_drains, g_memdup2(&known, sizeof known));
+    g_hash_table_insert(plan->known_drains, run_key(plan, scenario, replication), g_memdup2(&drain, sizeof drain));
 }
 
 SimTime plan_known_drain(const Plan *plan, uint32_t scenario, uint32_t replication)
 {
-    gint64 run = run_key(plan, scenario, replication);
-    const KnownDrain *known = plan->known_drains ? g_hash_table_lookup(plan->known_drains, &run) : NULL;
-    return known ? known->drain : -1;
+    gpointer run = run_key(plan, scenario, replication);
+    const SimTime *drain = plan->known_drains ? g_hash_table_lookup(plan->known_drains, run) : NULL;
+    return drain ? *drain : -1;
 }
 
 SimTime plan_foreign_drain(const Plan *plan, uint32_t scenario, uint32_t replication)

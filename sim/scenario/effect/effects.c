@@ -27,7 +27,7 @@ typedef struct {
     bool is_mild;       /* it gets a note, not a warning */
     bool is_of_failure; /* `why` is a sentence about the whole section */
 
-    /* NULL unless there is a sweep */
+    /* empty unless there is a sweep */
     GArray *idle, *active; /* the scenarios (guint) in which it has no effect, and an effect */
     GPtrArray *reasons;    /* for each idle one, its `why`; they are interned */
 } Finding;
@@ -56,9 +56,9 @@ static gboolean finding_equal(gconstpointer a, gconstpointer b)
 static void finding_free(gpointer data)
 {
     Finding *finding = data;
-    g_clear_pointer(&finding->idle, g_array_unref);
-    g_clear_pointer(&finding->active, g_array_unref);
-    g_clear_pointer(&finding->reasons, g_ptr_array_unref);
+    g_array_unref(finding->idle);
+    g_array_unref(finding->active);
+    g_ptr_array_unref(finding->reasons);
     g_free(finding->why);
     g_free(finding);
 }
@@ -82,19 +82,6 @@ static bool is_decided(const Findings *findings, const Finding *line)
     return known && !known->why && !findings->by_row;
 }
 
-static void record_row(Finding *finding, guint row, const char *why)
-{
-    if (!finding->idle) {
-        finding->idle = g_array_new(FALSE, FALSE, sizeof(guint));
-        finding->active = g_array_new(FALSE, FALSE, sizeof(guint));
-        finding->reasons = g_ptr_array_new();
-    }
-
-    g_array_append_val(why ? finding->idle : finding->active, row);
-    if (why)
-        g_ptr_array_add(finding->reasons, (char *)g_intern_string(why));
-}
-
 /* Records the finding for one scenario, and takes line.why. */
 static void record(Findings *findings, Finding line)
 {
@@ -104,6 +91,9 @@ static void record(Findings *findings, Finding line)
     if (!known) {
         known = g_memdup2(&line, sizeof line);
         known->why = g_strdup(why);
+        known->idle = g_array_new(FALSE, FALSE, sizeof(guint));
+        known->active = g_array_new(FALSE, FALSE, sizeof(guint));
+        known->reasons = g_ptr_array_new();
         g_hash_table_add(findings->findings, known);
         g_ptr_array_add(findings->order, known);
     }
@@ -111,8 +101,12 @@ static void record(Findings *findings, Finding line)
     if (!why)
         g_clear_pointer(&known->why, g_free);
     known->is_mild |= line.is_mild;
-    if (findings->by_row && line.key && !line.has_no_nodes)
-        record_row(known, findings->row, why);
+    if (!findings->by_row || !line.key || line.has_no_nodes)
+        return;
+
+    g_array_append_val(why ? known->idle : known->active, findings->row);
+    if (why)
+        g_ptr_array_add(known->reasons, (char *)g_intern_string(why));
 }
 
 /* Returns NULL if the condition holds.  Free the text. */
@@ -304,10 +298,8 @@ static Subject subject_of(const Scenario *scenario, const Section *section, guin
     Subject subject = { .scenario = scenario };
     if (section->type->model)
         subject.part = scenario->models->pdata[model];
-    else if (strcmp(section->kind, "workload") == 0)
-        subject.part = scenario->workloads->pdata[index];
-    else if (strcmp(section->kind, "failure") == 0)
-        subject.part = scenario->failures->pdata[index];
+    else if (strcmp(section->kind, "workload") == 0 || strcmp(section->kind, "failure") == 0)
+        subject.part = scenario_parts_of(scenario, section->type)->pdata[index];
     else if (strcmp(section->kind, "link") == 0)
         subject.config = &scenario->network.links[index];
     else if (strcmp(section->kind, "group") == 0)
@@ -416,7 +408,7 @@ void effects_check_plan(const Plan *plan, const GPtrArray *settings, Faults *fau
             faults_add(faults_notes(faults), finding->line, finding->title, finding->key, "%s", finding->why);
 
         guint first;
-        g_autofree char *rows = finding->idle ? swept_rows_text(plan, finding->idle, finding->active, &first) : NULL;
+        g_autofree char *rows = swept_rows_text(plan, finding->idle, finding->active, &first);
         if (rows)
             faults_add(faults_notes(faults), finding->line, finding->title, finding->key, "in %s, %s%s", rows,
                        finding->is_of_failure ? "" : "this key ", (char *)finding->reasons->pdata[first]);

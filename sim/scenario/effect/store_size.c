@@ -27,14 +27,12 @@ static SimTime real_memory(const Subject *protocol, const Param *param)
 SimTime store_memory(const Scenario *scenario)
 {
     Subject protocol = subject_unnamed(scenario, "protocol");
-    for (const Param *param = protocol.part->variant->params; param && param->type; param++) {
-        if (!key_is(param, KEY_FORGETS))
-            continue;
+    const Param *param = kind_key_with(protocol.part->variant, KEY_FORGETS);
+    if (!param)
+        return -1;
 
-        SimTime written = timer_duration(&protocol, param->name);
-        return written > 0 ? written : real_memory(&protocol, param);
-    }
-    return -1;
+    SimTime written = timer_duration(&protocol, param->name);
+    return written > 0 ? written : real_memory(&protocol, param);
 }
 
 /* A node that fetches a publication at the last moment announces it for as long again. */

@@ -73,13 +73,11 @@ static void add_keys(GArray *keys, Key key, const Param *params)
 {
     Vocabulary words = section_vocabulary(key.section);
     for (const Param *p = params; p && p->type; p++) {
-        if (vocabulary_find(&words, p->name) != p)
+        if (vocabulary_find(&words, p->name) != p || key_is(p, KEY_NEVER_VARIED))
             continue;
 
         key.param = p;
         key.name = p->name;
-        if (key_is(p, KEY_NEVER_VARIED))
-            continue;
         if (!key_is(p, KEY_VARIED_IF_WRITTEN) || section_entry(key.section, p->name))
             g_array_append_val(keys, key);
     }

@@ -136,7 +136,7 @@ char *key_types_json(char *const *paths, const char *const *overrides, GError **
     const char *path = paths[0];
     g_autoptr(Faults) ignored = faults_new(path); /* the command that follows reports them */
     Ini *file = ini_parse(bytes, length, ignored);
-    Layers *layers = layers_read(file ? file : ini_new(), overrides, ignored);
+    g_autoptr(Layers) layers = layers_read(file ? file : ini_new(), overrides, ignored);
     ratios_declare(layers->file);
 
     g_autofree char *absolute = path_absolute(path, NULL);
@@ -154,6 +154,5 @@ char *key_types_json(char *const *paths, const char *const *overrides, GError **
     }
 
     g_ptr_array_unref(draft.settings);
-    layers_free(layers);
     return g_string_free(g_string_append_c(json, ']'), FALSE);
 }

@@ -28,38 +28,31 @@ static const ModelGuide guides[] = {
       NULL },
 };
 
-const SectionKind *model_guess_section(const char *word)
+/* Returns NULL unless the word means a communication model. */
+static const ModelGuide *guide_for(const char *word)
 {
-    for (size_t i = 0; i < G_N_ELEMENTS(guides); i++) {
-        if (!synonyms_contain(guides[i].words, word))
-            continue;
-
-        g_auto(GStrv) names = g_strsplit(guides[i].words, " ", -1);
-        for (char **name = names; *name; name++)
-            if (section_kind(*name))
-                return section_kind(*name);
-    }
+    for (size_t i = 0; i < G_N_ELEMENTS(guides); i++)
+        if (synonyms_contain(guides[i].words, word))
+            return &guides[i];
     return NULL;
 }
 
-/* Returns NULL unless the kind is unknown, and means a communication model. */
-static const ModelGuide *guide_for(const Section *section, const char *kind)
+const SectionKind *model_guess_section(const char *word)
 {
-    bool is_traffic = strcmp(section->kind, "workload") == 0 || strcmp(section->kind, "protocol") == 0;
-    if (!is_traffic || category_find(category_of(section->kind), kind, NULL))
-        return NULL;
-
-    for (size_t i = 0; i < G_N_ELEMENTS(guides); i++)
-        if (synonyms_contain(guides[i].words, kind))
-            return &guides[i];
+    const ModelGuide *guide = guide_for(word);
+    g_auto(GStrv) names = g_strsplit(guide ? guide->words : "", " ", -1);
+    for (char **name = names; *name; name++)
+        if (section_kind(*name))
+            return section_kind(*name);
     return NULL;
 }
 
 /* Does nothing if `faults` has an error already. */
 static void report_guess(const Section *section, const char *kind, Faults *faults)
 {
-    const ModelGuide *guide = guide_for(section, kind);
-    if (!guide || faults_count(faults))
+    bool is_traffic = strcmp(section->kind, "workload") == 0 || strcmp(section->kind, "protocol") == 0;
+    const ModelGuide *guide = is_traffic ? guide_for(kind) : NULL;
+    if (!guide || category_find(category_of(section->kind), kind, NULL) || faults_count(faults))
         return;
 
     g_autoptr(GString) carrier = g_string_new("");

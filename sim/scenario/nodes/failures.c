@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Checks the domains of a failure, its place(…), and the sets at the ends of its links. */
 
+#include "core/compare.h"
 #include "core/fault.h"
 #include "core/suggest.h"
 #include "failure/link_cut.h"
@@ -64,11 +65,9 @@ static void note_ends(const Scenario *scenario, const Keys *keys, const SetLink 
         return;
 
     g_autoptr(GArray) shared = g_array_new(FALSE, FALSE, sizeof(NodeId));
-    for (guint i = 0, k = 0; i < first->len; i++) {
+    for (guint i = 0; i < first->len; i++) {
         NodeId node = g_array_index(first, NodeId, i);
-        while (k < second->len && g_array_index(second, NodeId, k) < node)
-            k++;
-        if (k < second->len && g_array_index(second, NodeId, k) == node)
+        if (g_array_binary_search(second, &node, compare_u32, NULL))
             g_array_append_val(shared, node);
     }
     if (!shared->len)

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "core/declared.h"
 #include "core/warning.h"
 #include "scenario/look.h"
 #include "scenario/metrics.h"
@@ -36,10 +37,7 @@ bool stress_is_recorded(const Scenario *scenario)
 static const MetricName *find_of(const Metric *metric, const char *name)
 {
     const MetricName *found = name ? metric_find(name) : NULL;
-    for (const MetricName *m = metric->names; m->name; m++)
-        if (m == found)
-            return m;
-    return NULL;
+    return found && metric_in_table(metric->names, found->name) == found ? found : NULL;
 }
 
 const MetricName *guarantee_find(const char *name)
