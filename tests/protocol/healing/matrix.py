@@ -62,6 +62,7 @@ THIN = {"pull-connection": "320 kbit/s", "mesh-pull": "320 kbit/s", "plumtree": 
 EXCUSED = {  # rows and faults in which the protocol itself does not heal
     "tree-no-limit": {"half"},
     "plumtree": {"thin"},
+    "plumtree-hyparview": {"part60"},  # without `rejoin`, most seeds stay split
     "gossip-scamp": {"restart", "crash", "churn"},
     "kademlia": {"crash"},
     "scribe": {"part60"},  # Pastry does not join separated rings
