@@ -161,7 +161,9 @@ def check_files(summary):
             assert fields == [cell["mean"], *(cell["ci95"] or [None, None]), cell["n"]], (line, cell)
 
     goal, = summary["expectations"]
-    assert goal["observed"] == cells[goal["variant"], goal["point"]["network.upload"]]["delivery_ratio"]["mean"]
+    judged = cells[goal["variant"], goal["point"]["network.upload"]]
+    ratios = [judged[name]["mean"] for name in ("delivery_ratio", "delivery_ratio_since_own") if name in judged]
+    assert goal["observed"] == min(ratios), (goal, ratios)
 
     for found in json.loads(text("compare", "out", "--format", "json"))["comparisons"]:
         for side, field in ("variant", "mean"), ("against", "mean_against"):
