@@ -91,18 +91,22 @@ def marks():
 
     s["workload more"] = {"kind": "publish", "publications": 4}
     (_, rows), = remedy_tables(screen_of("why", save(s), "--workload", "more"))
+    latency, = run(s).sql("SELECT value FROM percentile WHERE metric = 'latency_since_p99_ms'")
     check(shows(rows[0][1][0], 100 - 100 * run(s).mean("delivery_ratio_since[workload.more]")) and
-          shows(rows[0][1][1], run(s).mean("latency_since_p99_ms")), "misses and latency cover the same time", rows)
+          shows(rows[0][1][1], latency), "misses and latency cover the same time", rows)
 
 
 def marks_of_choose():
-    s = changed(case("random-mesh"), {"overlay.nodes": 4, "workload.news.publications": 2})
-    s["failure outage"] = {"kind": "crash", "nodes": "1..3", "at": "0.9 s"}
+    s = changed(case("random-mesh"), {"overlay.nodes": 4, "workload.news.publications": 3})
+    s["failure outage"] = {"kind": "crash", "nodes": "1..3", "at": "0.9 s", "recover-after": "0.5 s"}
     s["expect goal"] = {"metric": "delivery_ratio", "op": "ge", "value": "50 %"}
     for runs in "new", "cached":
         screen = screen_of("choose", save(s), "-o", "marked")
         check(re.search(r"^flood +\w+ +100\.0\*", screen, re.M),
               f"choose marks a publication without receivers, in {runs} runs", screen)
+
+    del s["failure outage"]["recover-after"]
+    says(3, "so keep a receiver up", "choose says that a failure leaves no receiver", "choose", save(s), "-o", "none")
 
 
 def released():
