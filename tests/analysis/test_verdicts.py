@@ -22,12 +22,14 @@ def winner(answer):
 # ---- choose ----
 
 # A run has 45 deliveries.  Without a loss, 99.99 % needs ln 0.025 / ln 0.9999 = 36,887 of them, or 820 runs.
+# Unicast sends the fewest messages, and has no random overlay that could fall apart.
 file = case("choose-unproven-goal")
-answer = ask("choose", file)
+question = "choose", file, "--minimize", "messages"
+answer = ask(*question)
 best = winner(answer)
 equal((best["verdict"], best["further_runs"], best["too_few_runs"]), ("meets", 400, True),
       "an unproven winner is marked")
-screen = " ".join(banyan("choose", file).stdout.split())
+screen = " ".join(banyan(*question).stdout.split())
 check(f"{answer['best']} not proven " in screen and not set("?–") & set(screen), "in words", screen)
 keys = [f"--set={key}={value}" for key, value in best["keys"].items()]
 text = Path(file).read_text()
@@ -35,8 +37,7 @@ equal(misses(write("plain.ini", text.partition("[expect")[0]), *keys, "--seed", 
       "and loses none of 9,000 other deliveries")
 check("unlimited upload bandwidth" in answer["assumptions"], "unlimited bandwidth is an assumption",
       answer["assumptions"])
-output = " ".join(banyan("choose", file).stdout.split())
-check("99.99 % needs at least 820 runs" in output and "Its cost" in output, "the text says what is known", output)
+check("99.99 % needs at least 820 runs" in screen and "Its cost" in screen, "the text says what is known", screen)
 
 # 99.9 % needs 3,687 deliveries, or 82 runs; their number doubles from 25.  Without jitter, the result would be exact.
 lossless = text.replace("loss = 0.1 %", "upload = 1 Gbit/s\njitter = uniform(0 ms, 1 ms)")
