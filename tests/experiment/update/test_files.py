@@ -186,7 +186,8 @@ def without_timings(content: bytes) -> list[bytes]:
 
 
 def random_edits() -> None:
-    """Figures and reports are drawn before the edit.  Any that remain are compared with new ones."""
+    """Figures and reports are drawn before the edit.  Any that remain are compared with new ones.
+    `earlier` has repeated runs only once, so their timings can be those of the first time."""
     choice = random.Random(1).choice
     values = {key: options[0] for key, options in EDITS.items()}
     run(DRAFT.format(**values), "r")
@@ -203,10 +204,10 @@ def random_edits() -> None:
         if "paper.md" in files("r"):
             draw("f")
 
-        fresh, kept = files("f"), {*files("r", archives=True).values()}
+        fresh, kept = files("f"), [*map(without_timings, files("r", archives=True).values())]
         stale = [name for name, content in files("r").items()
                  if name not in fresh or without_timings(content) != without_timings(fresh[name])]
-        lost = [name for name, content in before.items() if content not in kept]
+        lost = [name for name, content in before.items() if without_timings(content) not in kept]
         check(not stale and not lost, f"edit {step}, of {key}", f"stale {stale}\nlost {lost}")
 
 
