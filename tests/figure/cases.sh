@@ -116,6 +116,6 @@ equals "$(lines marks '18, 160, 143' | awk '{ print $2 == $4 ? "along" : "across
 "$BANYAN" live --no-browser "$here/cases/churn.ini" > said 2>&1 &
 for _ in $(seq 600); do grep -q 'http\|libsoup' said && break; sleep 0.1; done
 kill $! 2> /dev/null; wait
-grep -q 'without libsoup\|leaves out .*\[failure churn\].*\[sweep\]' said
-outcome $? "live names the sections that it leaves out"
+grep -q 'without libsoup\|You choose the failures.*first sweep point' said
+outcome $? "live says what it leaves out"
 echo "1..$n"
