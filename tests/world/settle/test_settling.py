@@ -73,9 +73,11 @@ def delivers(least, what, scenario, settings):
     check(ratio >= least, what, ratio)
 
 
-# The oracle postpones everything by hand.  These metrics depend on the steps of the series, or include a warm-up.
-WHOLE_RUN = ("connected_", "arrived", "failure_c_down_share")
-for settings in ("protocol.kind=plumtree overlay.detector=swim", "overlay.kind=pastry protocol.kind=scribe",
+# The oracle postpones everything by hand.  These metrics depend on the steps of the series, include a warm-up, or are
+# a time of the scenario.  Plumtree floods beforehand only while the nodes settle.
+WHOLE_RUN = ("connected_", "arrived", "failure_c_down_share", "window_start_s")
+for settings in ("protocol.kind=plumtree protocol.first-flood=off overlay.detector=swim",
+                 "overlay.kind=pastry protocol.kind=scribe",
                  "overlay.kind=cyclon network.loss=2% network.upload=1Mbit/s"):
     rows = run(DYNAMIC, *sets(settings + " record.nodes=yes scenario.settle=20s overlay.join=0s failure.c.at=2s"))
     settled, verdicts = means(rows), rows("SELECT round(time_s, 6), node FROM verdict")
