@@ -85,12 +85,19 @@ static char *partner_title(const char *key, size_t i)
     return begins ? g_strconcat(titles[i].to, rest, NULL) : g_strconcat(rest, titles[i].to, NULL);
 }
 
-/* Finds titles such as src_region and dst_region, unless another pair could be meant.  Titles such as x and y count
- * only if no other two columns stand before them. */
+/* True for a key such as "srchost" or "fromnodeid".  Another word, as in "srccountry", can describe the ends. */
+static bool names_nodes(const char *key)
+{
+    return g_regex_match_simple("node|host|peer|router|device|machine|server|addr|ip$|^(src|source|from)(id|name)$",
+                                key, G_REGEX_RAW, 0);
+}
+
+/* Finds titles such as src_region and dst_region, unless another pair could be meant.  Any two columns before them are
+ * such a pair, except before titles that name nodes. */
 static bool find_doubtful_pair(GPtrArray *keys, guint ends[2], bool weak)
 {
     guint pairs = 0;
-    bool is_weak = false;
+    bool is_weak = false, has_rival = false;
     for (guint c = 0; c < keys->len; c++)
         for (size_t i = 0; i < G_N_ELEMENTS(titles); i++) {
             g_autofree char *partner = partner_title(keys->pdata[c], i);
@@ -101,11 +108,12 @@ static bool find_doubtful_pair(GPtrArray *keys, guint ends[2], bool weak)
 
             pairs++;
             is_weak = titles[i].kind == PAIR_WEAK;
+            has_rival = MIN(c, other) > 1 && !names_nodes(keys->pdata[c]);
             ends[0] = c;
             ends[1] = other;
             break;
         }
-    return pairs == 1 && (weak || !is_weak);
+    return pairs == 1 && !has_rival && (weak || !is_weak);
 }
 
 bool pair_ends_leave_only_values(const Sheet *table, const guint ends[2])

@@ -36,6 +36,7 @@ static const char *const state_codes[] = { "1", "0", "1.0", "0.0", "true", "fals
 #define SESSION_ENDS "session|sessionend|uptime|leave|leavetime|left|departure|logout|disconnected|seen|lastseen"
 #define NODE_TITLES "node|nodeid|peer|peerid|host|hostid|hostname|machine|machineid|device|deviceid|user|userid|name|" \
                     "client|clientid|server|ip|address|id|knoten"
+#define EVENT_WORDS "event|incident|alert|alarm|outage|ticket|error|fault|failure|check|metric|rule"
 
 enum { TIME, NODE, EVENT, COLUMNS, START = TIME, END = EVENT, STATE = COLUMNS, HOUR, END_HOUR, ROLES };
 
@@ -778,19 +779,23 @@ static bool check_session_columns(const List *list)
                        "no such column; choose it by its title");
 }
 
-/* In a log, a column `id` that repeats no value can number the rows, while another column has the nodes. */
+/* A column such as `event_name`, or an `id` that repeats no value, can identify the rows of a log, while another column
+ * has the nodes. */
 static bool check_row_ids(const List *list)
 {
     const Sheet *table = &list->table;
     guint nodes = list->at[NODE];
-    if (!table->titles || table->width <= COLUMNS || table_source_value(&table->source, "node") ||
-        !title_match(table->titles[nodes], "id"))
+    if (!table->titles || table->width <= COLUMNS || table_source_value(&table->source, "node"))
         return true;
 
-    return !sheet_is_distinct(table, 0, nodes) ||
+    const char *title = table->titles[nodes];
+    if (title_match(title, "name|id") && title_match(title, EVENT_WORDS))
+        return sheet_fault(table, SHEET_NONE, SIM_ERROR_SYNTAX, list->draft->error,
+                           "the column '%s' can name the events or the nodes; write table(FILE, node = COLUMN)", title);
+
+    return !title_match(title, "id") || !sheet_is_distinct(table, 0, nodes) ||
            sheet_fault(table, SHEET_NONE, SIM_ERROR_SYNTAX, list->draft->error,
-                       "the column '%s' can number the rows or name the nodes; write table(FILE, node = COLUMN)",
-                       table->titles[nodes]);
+                       "the column '%s' can number the rows or name the nodes; write table(FILE, node = COLUMN)", title);
 }
 
 /* Only the rows show whether a column of dates is in use: it completes times of day. */

@@ -15,7 +15,7 @@ enum { FROM, TO, VALUE, FIRST_EXTRA };
 
 static const char *const end_titles[][2] = {
     { "source", "target" },      { "Source", "Target" }, { "from", "to" },         { "src", "dst" },
-    { "source", "destination" }, { "node1", "node2" },   { "sender", "receiver" }, { "src_region", "dst_region" },
+    { "source", "destination" }, { "node1", "node2" },   { "sender", "receiver" }, { "src_host", "dst_host" },
 };
 static const char *const value_titles[] = { "delay", "latency", "rtt", "latency_ms" };
 static const char *const extra_titles[] = { "type", "cost", "id", "label", "capacity", "owner", "a", "b", "hops" };

@@ -41,6 +41,10 @@ for what, content, use, question in [
     ("nor is a title below another", "Ends,,Values\nnear,far,delay\na,b,5\n", GRAPH + "FILE", "from = COLUMN"),
     ("nor is the number of an outage", "id,service,outage_start,outage_end\n1,a,0,10\n2,a,20,30\n",
      TRACE + "FILE", "node = COLUMN"),
+    ("nor is the name of an event", "time,event_name,router,state\n10,linkDown,a,down\n20,linkUp,a,up\n",
+     TRACE + "FILE", "node = COLUMN"),
+    ("or that of an incident", "Incident Name,Service,Outage Start,Outage End\nDisk full,a,10,20\nPower,a,30,40\n",
+     TRACE + "FILE", "node = COLUMN"),
     ("without a header, the columns have their order", "up,3,100\ndown,3,200\n", TRACE + "FILE", "t.csv:1"),
 ]:
     asks(what, content, use, question)
@@ -52,14 +56,22 @@ asks("clouds or regions as places", CLOUDS, PAIR + "matrix(FILE, ms, rtt)", "fro
 asks("clouds or regions as nodes", CLOUDS, GRAPH + "FILE", "from = COLUMN, to = COLUMN")
 expect("the regions are chosen", PAIR + "matrix(t.csv, ms, rtt, from = from_region, to = to_region)", latency_max_ms=5)
 
+COUNTRIES = "router1,router2,src_country,dst_country,delay\na,b,NO,SE,4\nb,c,SE,NO,5\na,c,NO,NO,1\n"
 for what, content, use, question in [
     ("ports are no nodes", "near,far,src_port,dst_port\na,b,1,2\nb,c,1,2\n", GRAPH + "FILE", "from = COLUMN"),
     ("nor are regions", "r1,r2,region1,region2\na,b,x,y\nb,c,y,x\n", GRAPH + "FILE", "from = COLUMN"),
+    ("nor are countries", COUNTRIES, GRAPH + "FILE", "from = COLUMN"),
+    ("which are no places either", COUNTRIES, PAIR + "matrix(FILE, ms, one-way)", "from = COLUMN"),
+    ("clouds or regions behind a time", "time," + CLOUDS.replace("\n", "\n1,", 3), PAIR + "matrix(FILE, ms, rtt)",
+     "from = COLUMN"),
     ("two hosts in a trace", "time,old_host,new_host,event\n1,a,b,down\n", TRACE + "FILE", "node = COLUMN"),
     ("two uploads", "share,upload_low,upload_max,download\n1,1 Mbit/s,2 Mbit/s,9 Mbit/s\n",
      "[network] classes = FILE", "upload = COLUMN"),
 ]:
     asks(what, content, use, question)
+
+write("t.csv", "day,probe,src_host,dst_host,rtt\n1,p,a,b,14\n")
+expect("hosts are the ends in any column", PAIR + "matrix(t.csv, ms, rtt)", latency_max_ms=7)
 
 write("t.csv", "duration,rtt_avg\n60,7\n")
 expect("the duration of a measurement is no latency", "[overlay] nodes = 2; [network] latency = "
