@@ -305,7 +305,8 @@ function say() {
             : counted(messages, "message", "messages");
         el(box, "span", { class: `t v${i % 12}` }, panel.name);
         const who = panel.spread.aside.length ? "members" : "others";
-        box.append(` reaches ${reached === others ? "all" : `${group(reached)} of the`} ${group(others)} ${who} with ${cost}`,
+        const whom = others ? `${reached === others ? "all" : `${group(reached)} of the`} ${group(others)} ${who}` : "nobody";
+        box.append(` reaches ${whom} with ${cost}`,
             i === live.panels.length - 1 ? "." : "; ");
     });
 }

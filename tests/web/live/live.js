@@ -277,6 +277,15 @@ async function sixVariants() {
     await browser.keep("six");
 }
 
+async function noReceiver() {
+    await browser.ask("POST", "/url", { url: "about:blank" });
+    await browser.ask("POST", "/url", { url: `${url}#down=${Array.from({ length: 120 }, (_, i) => i + 1)}` });
+    await until((now) => now.panels[0]?.down === 120, "all receivers are down");
+    await publishAt("Infinity");
+    result((await text("#answer")).includes("reaches nobody"), "then a publication reaches nobody", await text("#answer"));
+    await click("#revive"), await answered();
+}
+
 async function main() {
     await browser.start(path.join(directory, "profile"));
     await browser.size(1280, 720);
@@ -335,6 +344,7 @@ async function main() {
     await browser.ask("DELETE", "/window");
     await turnTo(second);
     await expect("live.drives", "the next viewer takes over");
+    await noReceiver();
     await browser.ask("POST", "/url", { url: "about:blank" });
     await browser.ask("POST", "/url", { url: address });
     await until((now) => now.panels[0]?.down === 1, "who opens the address restores it");
