@@ -188,10 +188,14 @@ class User:
 
     def fresh(self):
         options = self.draw_command()[1]
-        kept = self.stored(without=[self.results])
+        kept, everything = self.stored(without=[self.results]), self.stored()
+        is_foreign = runs_in(self.results) and ("other/" in self.path_of_results()) != ("other/" in self.name)
         screen, _ = self.obtain("run", options, "--fresh")
         assert tables("run", screen, self.directory) == self.expected("run", options), "--fresh shows other tables"
-        assert kept == self.stored(without=[self.results]), "--fresh has changed earlier/"
+        if is_foreign:
+            assert everything == self.stored(without=[self.results]), "--fresh has lost results of the other file"
+        else:
+            assert kept == self.stored(without=[self.results]), "--fresh has changed earlier/"
         self.discarded = self.copies()
 
     def kill(self):
