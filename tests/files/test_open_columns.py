@@ -49,6 +49,17 @@ for what, content, use, question in [
 ]:
     asks(what, content, use, question)
 
+# A table with one role needs no known title if it has one column, besides the row numbers of pandas.
+SAMPLES = "[overlay] nodes = 2; [network] latency = empirical(FILE, unit = ms)"
+asks("the second of two columns is not the value", "left,right\n7,9\n", SAMPLES, "value = COLUMN")
+for what, content in [("the only column", "sample\n7\n"), ("even with the title of row numbers", "index\n7\n"),
+                      ("the one beside row numbers", ",0\n0,7\n1,7\n")]:
+    expect(what, SAMPLES.replace("FILE", write("t.csv", content)), latency_max_ms=7)
+
+write("t.csv", "id,outage_start,outage_end\n1,0,10\n2,20,30\n")
+says(0, "a trace of 2 nodes", "if no other column can have the nodes, id has them", "topology", "t.csv")
+asks("chosen times need a header", "a,0,10\nb,20,30\n", TRACE + "table(FILE, start = 2, end = 3)", "no header")
+
 # ---- of several columns that fit, none is the first ----
 
 CLOUDS = "from_cloud,from_region,to_cloud,to_region,rtt\nx,a,x,b,10\nx,b,y,c,30\ny,c,x,a,50\n"

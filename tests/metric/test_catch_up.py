@@ -52,6 +52,8 @@ def drain():
     expect("the run awaits a restart long after the stream", REPLICA + late, caught_up_ratio=1, delivery_ratio_all=1)
     expect("so it does with a protocol that fetches nothing", FLOOD + late, caught_up_ratio=0)
     expect("and despite a deadline", REPLICA + late + "; [scenario] deadline = 1 s", caught_up_ratio=1)
+    awaited = ["caught_up_ratio" in metrics(FLOOD + f"recover-after = {days} d") for days in (365, 366)]
+    equal(awaited, [True, False], "it waits for up to a year")
 
     # The 50 publications of 1 MB need 40 s over the uplink, and the first try ends 90 s after the last of them.
     slow = "[network] upload = 10 Mbit/s; [workload w] size = 1 MB; interval = 2 s; [failure f] at = 19 s; " \

@@ -137,6 +137,8 @@ static const struct {
     { GOAL(messages, eq, 20), WIDE, true, NULL },
     { GOAL(messages, le, 44) ";where = overlay.nodes=5" SWEEP, AT(b, 4) "messages: 1 1" AT(b, 5) "messages: 10 20 30",
       true, "for nodes = 5" },
+    { GOAL(messages, le, 44) SWEEP, AT(b, 4) "messages: 10 20 30" AT(b, 5) "messages: 10 20 30", true,
+      "for nodes = 4" },
 
     /* Values that a metric cannot have cause no doubt. */
     { GOAL(messages, within, 0..45), WIDE, true, NULL },

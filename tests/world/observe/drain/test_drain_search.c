@@ -12,6 +12,7 @@
 #define IN_FLIGHT SPREADS, .left.has_copies = true
 #define WAITS(seconds) .patient_drain = (SIM_S * (seconds))
 #define COSTS(seconds) .cost_drain = (SIM_S * (seconds))
+#define RETURNS(seconds) .return_drain = (SIM_S * (seconds))
 #define DISTORTED .fails_idle = true, .cost = 2.2
 #define MORE .delivered = 1
 #define TOO_LARGE .events = 20000001
@@ -128,6 +129,9 @@ static void a_run_waits_for_timers_and_costs(void)
         { "40 80", 40, .reports = { { WAITS(41) } } },
         { "40 1000", 1000, .reports = { { WAITS(1000) }, { MORE } } },
         { "40 140", 140, .reports = { { COSTS(140), .misses_are_final = true } } },
+        { "40 140", 140, .reports = { { RETURNS(140), .misses_are_final = true }, { .gaps = 1 } } },
+        { "40 140", 140, .reports = { { RETURNS(140), .gaps = 1 }, { .gaps = 1, .filled = 1 } } },
+        { "40 140", 40, .reports = { { RETURNS(140), .gaps = 1 }, { .gaps = 1 } } },
         { "40", 40, { { .awaits_restarts = true } }, .remark = REMARK_NOTE "restarts" },
         { "40", 40, { { .awaits_accidents = true } }, .remark = REMARK_NOTE "suspicions" },
 
