@@ -60,6 +60,11 @@ def check_answer(document):
     answer = read(document)
     name = answer.table.headings.index("variant")
     columns = [i for i, heading in enumerate(answer.table.headings) if i > name and not heading.startswith("diff")]
+    if not answer.points:
+        distinct = {(*row[:name], *(row[column] for column in columns)) for row in answer.table.rows}
+        assert name and len(distinct) == len({row[0] for row in answer.table.rows}), "only equal variants are not ranked"
+        return
+
     (point,) = answer.points
     title = point.title.replace(" no ", " 0 % ")
     rows = [[cell.replace("!", "") for cell in row] for row in answer.table.rows if not name or f" {row[0]}" in title]

@@ -95,7 +95,7 @@ def check_first_enough(line, results, along):
     study = results.study
     enough = [place for place, values in along.items() if results.mean(values) >= 99 - 1e-9][:1]
     is_due = study.metric == "delivery_ratio" and KEYS[study.axis].is_design and enough != study.values[:1]
-    said = re.search(f"first reaches 99 % ({PLACES})", line)
+    said = re.search(f"first reaches 99 % ({PLACES})", line.partition(" Not proven")[0])
     seen["99 %"] += bool(said)
     assert (places(said[1], study.values) if said else []) == (enough if is_due else [])
 
