@@ -46,7 +46,9 @@ PROBABILISTIC = {"gossip", "rumour", "memberlist"}
 ONLY_SMALL = {"memberlist"}  # a publication must fit into one of its packets
 LATENCIES = ["200 us", "20 ms", "uniform(10 ms, 100 ms)", "uniform(50 ms, 400 ms)"]
 LARGE_SIZES = [20_000, 200_000, 2_000_000]
-FAILURES = ["kind = crash\nfraction = 20 %\nat = 3 s", "kind = partition\nfraction = 30 %\nat = 2 s\nuntil = 12 s"]
+# A partition loses messages, so a comparison has to name its transport.
+FAILURES = ["kind = crash\nfraction = 20 %\nat = 3 s",
+            "kind = partition\nfraction = 30 %\nat = 2 s\nuntil = 12 s\n[protocol]\nover = datagram"]
 
 PLUG_IN = """import banyan
 
