@@ -43,6 +43,7 @@ DYNAMIC = {path.stem.replace("_", "-") for path in SOURCE.glob("overlay/**/*.c")
 PROTOCOLS = set(re.findall(r"^  ([a-z-]+)", text("list", "protocols"), re.M))
 CASES += [(name, suitable_overlay(name)) for name in sorted(PROTOCOLS - {p.split(";")[0] for p, _ in CASES})]
 CASES += [("flood", overlay) for overlay in sorted(DYNAMIC - {o.split(";")[0] for _, o in CASES})]
+CONNECTED = next(f"v{i}" for i, (protocol, _) in enumerate(CASES) if "over = connection" in protocol)
 
 ALL = write("all.ini", f"""
 [scenario]
@@ -112,8 +113,12 @@ for fate, name in ("arrived", "arrived"), ("under-way", "in_flight"):
     complete = dict(recorded("SELECT run, sum(fate = ?) FROM packet WHERE run NOT IN "
                              "(SELECT run FROM remark WHERE topic LIKE '%sequence limit') GROUP BY run", fate))
     wanted = metric(recorded, name)
-    check(len(complete) > len(CASES) / 2 and complete.items() <= wanted.items(), f"the rows '{fate}' equal {name}",
-          f"{complete}\n{wanted}")
+
+    # A message that waits in a connection, to be sent or resent, has its row but is not in flight.
+    waiting = {number for number, in recorded("SELECT id FROM run WHERE variant = ?", CONNECTED) if name == "in_flight"}
+    agree = all(rows >= wanted[number] if number in waiting else rows == wanted[number]
+                for number, rows in complete.items())
+    check(len(complete) > len(CASES) / 2 and agree, f"the rows '{fate}' equal {name}", f"{complete}\n{wanted}")
 
 WARM = "scenario.warmup=5020 ms"
 threaded = results("threaded", WARM, "record.messages=yes", threads=2)
