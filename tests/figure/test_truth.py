@@ -373,8 +373,9 @@ class Figure:
             numbers += wanted
         self.explain_any(numbers, "bar")
 
-        (has_connections,), = self.db.execute("SELECT max(value) > 0 FROM metric WHERE name = 'connection_share'")
-        assert ("per segment" in self.caption) == has_connections, f"wrong about connections: {self.caption}"
+        (has_segments,), = self.db.execute("SELECT max(cost.numerator > sent.value) FROM metric cost JOIN metric sent "
+                                           "USING (run) WHERE cost.name = 'bytes_per_byte' AND sent.name = 'bytes'")
+        assert ("per segment" in self.caption) == has_segments, f"wrong about connections: {self.caption}"
 
     def check_boxes(self):
         self.explain_any([self.unit() * self.percentile(variant, self.point, metric)
