@@ -142,7 +142,7 @@ def pooled_interval(row, results):
                       "AND name = ?", (row["variant"], row["point"], row["metric"])).fetchall()
     db.close()
 
-    ratio, student = float(row["pooled"]), {2: 12.7062047, 3: 4.3026527}[len(runs)]
+    ratio, student = float(row["pooled"]), {2: 12.706204736175, 3: 4.302652729749}[len(runs)]
     error = statistics.stdev(a - ratio * b for a, b in runs) * math.sqrt(len(runs)) / sum(b for _, b in runs)
     return ratio - student * error, ratio + student * error
 
