@@ -245,6 +245,8 @@ def calls() -> None:
            rpc_blocked_s=59)
     expect("a client that never reissues does not pause", *twenty, "rpc s: transport = stream",
            "rpc-client k: deadline = 500 ms; reissue = never", failure("link-down", "0-1", 2, 2.6), rpc_ok=19)
+    expect("nor does one that cannot reissue, over datagrams", *twenty,
+           "rpc-client k: deadline = 500 ms; reissue = if-not-acked", failure("link-down", "0-1", 2, 2.6), rpc_ok=19)
     expect("work after the reply is no orphan", RPC, "rpc-client k: calls = 5; arrivals = 5 s",
            "rpc s: order = reply-then-perform; orphans = expiration(1 s); service-time = 2 s", rpc_executions=5)
     expect("calls start after one interval, and not at the last instant", *twenty, "rpc-client k: loop = open",
