@@ -57,6 +57,13 @@ static const Case warnings[] = {
     { BASE "publications = 10\n" CRASH "count = 1\nat = uniform(10 s, 30 s)\n", NULL },
     { RPC "address = n2:111\n", "address: the node n2 has no effect" },
     { RPC "address = n1:111\n", NULL },
+    { RPC "[rpc-client c]\nprocesses = p\nrpc = r\nreissue = always\n", "only if rpc.transport is stream" },
+    { NETWORK WORK "[overlay]\nnodes = 9\nseed = 1\n[protocol]\nkind = broker\nbrokers = 2\n", NULL },
+    { NETWORK WORK "[overlay]\nnodes = 9\nseed = 1\n[protocol]\nkind = broker\nbrokers = 1..2\n",
+      "seed: has no effect" },
+    { NETWORK WORK
+      "standby = 1\n[overlay]\nkind = complete\nnodes = 9\njoin = uniform(0 s, 9 s)\n[protocol]\nkind = flood\n",
+      NULL },
     { RPC "[broker b]\nport = 5000\n", "port: has no effect" },
     { RPC "[zmq z]\nprocesses = p\ntype = PUSH\nbind = p.z\nlinger = 1 s\n", "linger: has no effect" },
     { "[scenario]\nduration = 20 s\ndrain = 1 s\n" BASE, "drain: has no effect" },
