@@ -124,6 +124,7 @@ def recount(results, run, ratio):
             present_until |= {(time, node): time for node in present}
 
     crashes = results.rows("SELECT node, time_s FROM event WHERE run = ? AND kind = 'down'", run)
+    has_group = results.rows("SELECT 1 FROM subscription LIMIT 1")
     unbroken, resumed = [], []
     for number, node, time in results.rows("SELECT publication, node, delivered_s FROM delivery WHERE run = ?", run):
         published = INTERVAL_S * number
@@ -131,7 +132,7 @@ def recount(results, run, ratio):
             end = present_until[published, node]
             if time < end:
                 unbroken.append(1e3 * (time - published))
-            elif (node, end) in crashes:
+            elif (node, end) in crashes or (has_group and any(a <= time < b for a, b in present[node])):
                 resumed.append(1e3 * (time - published))
     return len(present_until), unbroken, resumed
 
