@@ -21,7 +21,7 @@ COMMON = {
 }
 MULTICAST = {
     "fixed": "[network]\nlatency = uniform(10 ms, 60 ms)\nupload = uniform(2 Mbit/s, 9 Mbit/s)\nsites = 4\n"
-             "[overlay]\nnodes = 16\n[nodes some]\nmembers = 30 %\n"
+             "[overlay]\nnodes = 16\n[protocol]\nover = datagram\n[nodes some]\nmembers = 30 %\n"
              "[workload news]\nkind = publish\nstart = 2 s\npublications = 4\n"
              "[failure f]\nkind = crash\nat = uniform(3 s, 5 s)\nspare = source\nfraction = 20 %\n",
     "keys": {**COMMON, ("scenario", "drain"): ["3 s"], ("scenario", "ties"): [None, "by-number"],
