@@ -62,7 +62,7 @@ def from_pandas():
     means = runs.iloc[:, runs.columns.get_loc("replication") + 1:].astype(float).groupby([runs.variant, points]).mean()
     found = {key(*row): mean for row, mean in means.stack().dropna().items()}
 
-    # A percentile of all runs does not follow from those of each run.
+    # A percentile or a catch-up of all runs is no mean of the runs.
     percentiles = {key(*row) for row in lab.query("r")("SELECT variant, point, metric FROM percentile")}
     summary = {key(row.variant, row.point, row.metric): row.mean for row in banyan.load("r", "summary").itertuples()}
     return {row: summary[row] if row in percentiles else mean for row, mean in found.items()}
@@ -125,7 +125,7 @@ lab.equal(differing(from_csv("mean"), from_pandas()), [], "also in pandas with t
 
 SHIPPED = ["*.ini", "failures/*.ini", "ipc/*.ini", "memberlist/*.ini", "write/*.ini"]
 LARGE = "million.ini", "block-race.ini", "block-race-stake.ini"
-for pattern in SHIPPED if lab.SLOW else ["ipc/*-dead-letters.ini"]:
+for pattern in SHIPPED if lab.SLOW else ["ipc/*-dead-letters.ini", "crash-and-recovery.ini"]:
     for path in sorted((ROOT / "scenarios").glob(pattern)):
         plugins = [f"--plugin={file}" for file in path.parent.glob(f"{path.stem}.py")]
         agree(path, "--replications=2", *plugins, *["--set=overlay.nodes=200"] * (path.name in LARGE))
