@@ -42,7 +42,7 @@ def read_line(text, doubts, variants):
 
 def read_answer(screen, variants):
     """Returns a Line for each subject."""
-    answer = screen.partition("the best first:\n")[2].split("\n\n")[0]
+    answer = re.split("\n\n|\nNot proven", screen.partition("the best first:\n")[2])[0]
     fields = [field.split() for field in re.split(r"\n(?=\S)", answer)]
     return {words[0]: read_line(" ".join(words[1:]), doubted(screen, words[0]), variants)
             for words in fields if words and words[0] in SUBJECTS}

@@ -35,7 +35,10 @@ def long_run(scenario, runs, *words):
 
 
 def long_mean(metric, variant):
-    """Returns None if hardly any run has the metric."""
+    """Returns None if hardly any run has the metric.  A goal on the delivery ratio begins at the first failure."""
+    if metric == "delivery_ratio" and (since := long_mean("delivery_ratio_since", variant)):
+        return since
+
     values = [value for value, in query("long")(
         "SELECT value FROM outcome WHERE metric = ? AND variant = ? AND value IS NOT NULL", metric, variant)]
     if len(values) < 30:

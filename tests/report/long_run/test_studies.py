@@ -76,6 +76,13 @@ def goals_on_time(kind, variant, limit, margin, keeps_p99=True):
             yield Goal(f"{name}-{TIME}-{variant}", f"percentile({100 * level:.4f} %)", variant, False, limit)
 
 
+def share_of_window():
+    """A goal on the delivery ratio begins at the first failure, so the same misses cost it more points."""
+    (window, whole), = query("long")("SELECT sum(iif(metric = 'delivery_ratio_since', denominator, NULL)), "
+                                     "sum(iif(metric = 'delivery_ratio', denominator, NULL)) FROM outcome")
+    return window / whole if window else 1
+
+
 def added_goals(scenario, variant):
     design = scenario.partition(f"[variant {variant}]")[2].split("[")[0]
     has_large_events = "domains" in scenario or "by-site" in design
@@ -85,7 +92,7 @@ def added_goals(scenario, variant):
         if mean and mean.value + 2 * mean.error + 0.0005 < 1:
             yield Goal(f"missed-{metric}-{variant}", metric, variant, True, mean.value + 2 * mean.error + 0.0005)
         if mean:
-            clear = max(mean.value - margin - spread_of(mean), 0)
+            clear = max(mean.value - margin / share_of_window() - spread_of(mean), 0)
             yield Goal(f"clear-{metric}-{variant}", metric, variant, True, clear)
 
     mean = long_mean(TIME, variant)
