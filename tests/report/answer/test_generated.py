@@ -62,7 +62,7 @@ def check_answer(document):
     columns = [i for i, heading in enumerate(answer.table.headings) if i > name and not heading.startswith("diff")]
     if not answer.points:
         distinct = {(*row[:name], *(row[column] for column in columns)) for row in answer.table.rows}
-        assert name and len(distinct) == len({row[0] for row in answer.table.rows}), "only equal variants are not ranked"
+        assert name and len(distinct) == len({row[0] for row in answer.table.rows}), "unequal variants are not ranked"
         return
 
     (point,) = answer.points
