@@ -38,6 +38,7 @@ typedef struct {
     Ini *merged;
     GPtrArray *text; /* the lines (char *) that are written */
     LineMap *map;    /* their origins */
+    GHashTable *by_line; /* the SourceFile of each written line, by its number */
 } Inclusion;
 
 static void source_file_free(gpointer data)
@@ -53,6 +54,7 @@ static void source_file_free(gpointer data)
 
 static void inclusion_clear(Inclusion *inclusion)
 {
+    g_hash_table_unref(inclusion->by_line);
     line_map_unref(inclusion->map);
     g_ptr_array_unref(inclusion->text);
     ini_free(inclusion->merged);
@@ -198,6 +200,7 @@ static void write_lines(Inclusion *inclusion, const SourceFile *file, int first,
 {
     for (int number = first; number <= last; number++) {
         g_ptr_array_add(inclusion->text, g_strdup(file->lines[number - 1]));
+        g_hash_table_insert(inclusion->by_line, GUINT_TO_POINTER(inclusion->text->len), (gpointer)file);
         line_map_add(inclusion->map, (int)inclusion->text->len, NULL,
                      (LineOrigin){ .line = number, .path = file->path });
     }
@@ -212,17 +215,12 @@ static void write_commented(Inclusion *inclusion, int index)
     write_lines(inclusion, line.file, first, line.number);
 }
 
-/* Changes the relative paths of a file to start at `directory`.  Only the whole text shows which keys take paths,
- * because another file can choose their kind. */
-static void move_paths(const Inclusion *inclusion, const SourceFile *file, const char *text, const char *directory)
+/* An entry that the text does not have, such as a default, stays as it is. */
+static const char *directory_of_line(const void *data, int line)
 {
-    g_auto(GStrv) moved =
-        g_str_equal(file->directory, directory) ? NULL : join_moved_lines(text, file->directory, directory);
-    for (int i = 0; moved && moved[i]; i++)
-        if (g_str_equal(line_map_find(inclusion->map, i + 1, NULL, NULL).path, file->path)) {
-            g_free(inclusion->text->pdata[i]);
-            inclusion->text->pdata[i] = g_strdup(moved[i]);
-        }
+    const Inclusion *inclusion = data;
+    const SourceFile *file = g_hash_table_lookup(inclusion->by_line, GINT_TO_POINTER(line));
+    return (file ? file : (const SourceFile *)inclusion->files->pdata[0])->directory;
 }
 
 /* Returns the text, with relative paths that start at the scenario.  Free it. */
@@ -239,10 +237,10 @@ static char *write_text(Inclusion *inclusion, const SourceFile *scenario)
     }
     g_ptr_array_add(inclusion->text, NULL);
 
+    /* Only the whole text shows which keys take paths, because another file can choose their kind. */
     g_autofree char *text = g_strjoinv("\n", (char **)inclusion->text->pdata);
-    for (guint i = 1; i < inclusion->files->len; i++)
-        move_paths(inclusion, inclusion->files->pdata[i], text, scenario->directory);
-    return g_strjoinv("\n", (char **)inclusion->text->pdata);
+    g_auto(GStrv) moved = join_moved_lines(text, directory_of_line, inclusion, scenario->directory);
+    return g_strjoinv("\n", moved);
 }
 
 bool include_read(const char *path, const char *variable, char **bytes, gsize *length, LineMap **map, GError **error)
@@ -255,7 +253,7 @@ bool include_read(const char *path, const char *variable, char **bytes, gsize *l
     g_auto(Inclusion) inclusion = {
         g_ptr_array_new_with_free_func(source_file_free), g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL),
         g_array_new(FALSE, FALSE, sizeof(SourceLine)),    ini_new(),
-        g_ptr_array_new_with_free_func(g_free),           line_map_new()
+        g_ptr_array_new_with_free_func(g_free),           line_map_new(), g_hash_table_new(NULL, NULL)
     };
     SourceFile *scenario = file_parse(&inclusion, path, *bytes, *length);
     if (!include_of(scenario))

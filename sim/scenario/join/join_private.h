@@ -86,8 +86,11 @@ char **join_moved_axis(PathMove move, guint axis, bool *has_path);
 /* May return NULL. */
 const Param *join_axis_param(const Layers *layers, guint axis);
 
+/* Returns the absolute directory at which the paths in a line of a text start. */
+typedef const char *LineDirectory(const void *data, int line);
+
 /* export.c: returns the lines of a scenario with all its paths changed.  Free them with g_strfreev(). */
-char **join_moved_lines(const char *text, const char *from, const char *to);
+char **join_moved_lines(const char *text, LineDirectory *from, const void *data, const char *to);
 
 /* ---- plugin_paths.c ---- */
 

@@ -59,6 +59,9 @@ def sections():
     yield Feature("check: included files", 90,
                   lambda size: f"[scenario];include={','.join(f'f{i}.ini' for i in range(size))}",
                   ["banyan check s.ini"], {"f{i}.ini": lambda size: SMALL.split(";")})
+    yield Feature("check: included directories", 90,
+                  lambda size: f"[scenario];include={','.join(f'd{i}/f.ini' for i in range(size))}",
+                  ["banyan check s.ini"], {"d{i}/f.ini": lambda size: SMALL.split(";")})
     yield Feature("check: lines of a comment", 40000,
                   lambda size: SMALL + numbered("# line {j} of a comment;", size) + "[plot p];y=hops_mean",
                   ["banyan check s.ini"])

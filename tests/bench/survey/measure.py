@@ -33,6 +33,7 @@ def write_inputs(directory, feature, size):
     (directory / "s.ini").write_text(feature.scenario(size).replace(";", "\n") + "\n")
     for pattern, lines in feature.files.items():
         for name in {pattern.format(i=i) for i in range(size if "{i}" in pattern else 1)}:
+            (directory / name).parent.mkdir(exist_ok=True)
             with open(directory / name, "w") as file:
                 file.writelines(line + "\n" for line in lines(size))
 

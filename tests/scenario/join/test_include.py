@@ -79,6 +79,16 @@ simulate(write("both.ini", "[scenario]\nreplications = 1\ninclude = left.ini, ri
 equal(query("results/both")("SELECT value FROM metric WHERE name = 'deliveries'"), [(8 * 10,)],
       "a file that two others include undoes nothing")
 
+for directory, latency in ("near", 3), ("far", 40):
+    os.mkdir(directory)
+    write(f"{directory}/rtt.txt", f"0 {latency}\n{latency} 0\n")
+    write(f"{directory}/variant.ini",
+          f"[variant {directory}]\nnetwork.latency = matrix(rtt.txt, unit = ms, direction = one-way)\n")
+simulate(write("two.ini", "[scenario]\nreplications = 1\ninclude = right.ini, near/variant.ini, far/variant.ini\n"
+               "[overlay]\nkind = chain\nnodes = 2\n"))
+equal(query("results/two")("SELECT variant, value FROM run JOIN metric ON run = id WHERE name = 'latency_mean_ms' "
+                           "ORDER BY 2"), [("near", 3), ("far", 40)], "the same path means another file in each directory")
+
 # ---- errors
 write("shared/fleet.ini", FLEET.replace("publications = 5", "publications = many"))
 says(2, "shared/fleet.ini:14: [workload news] publications", "an error names the included file", "check", "study.ini")
