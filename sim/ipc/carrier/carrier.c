@@ -77,3 +77,13 @@ IpcMessage *carrier_message(const Transfer *transfer)
 }
 
 uint32_t carrier_held(const Carrier *carrier) { return carrier->in_transit; }
+
+void carrier_visit(const Carrier *carrier, void (*visit)(void *data, NodeId from, NodeId to, uint32_t number),
+                   void *data)
+{
+    for (guint i = 0; i < carrier->transfers.items->len; i++) {
+        const Transfer *transfer = carrier->transfers.items->pdata[i];
+        if (transfer->item.used)
+            visit(data, transfer->from, transfer->to, transfer->number);
+    }
+}

@@ -44,3 +44,7 @@ Carrier *carrier_new(Ipc *ipc, const CarrierSettings *settings, const CarrierUse
 void carrier_send(Carrier *carrier, NodeId from, NodeId to, uint32_t number, uint32_t size);
 
 uint32_t carrier_held(const Carrier *carrier);      /* number of messages in transit */
+
+/* Calls `visit` for each of these. */
+void carrier_visit(const Carrier *carrier, void (*visit)(void *data, NodeId from, NodeId to, uint32_t number),
+                   void *data);

@@ -18,6 +18,18 @@ rows = run(scenario(ONE + "[failure d] kind = delayer; nodes = 1; delay = 2 s; "
 remarks = str(rows("SELECT text FROM remark"))
 check("too early" not in remarks, "it does not wait for a delayer whose pause never ends", remarks)
 
+# Node 1 is to forward each publication to node 2, but a communication model holds the copies for it.
+CUTS = {"partition": "kind = partition; nodes = 0", "crash": "kind = crash; nodes = 1",
+        "link failure": "kind = link-cut; links = 0-1"}
+for over in "stream", "zeromq", "queue":
+    for name, cut in CUTS.items():
+        rows = run(scenario(f"[protocol] over = {over}; [failure f] {cut}; at = 4.5 s"), "-j", 1)
+        tries, = rows("SELECT tries FROM run_length")[0]
+        check(tries <= 2, f"it does not wait for a {over} behind a lasting {name}", tries)
+for name, end_key in ("partition", "until"), ("crash", "recover-after"):
+    expect(f"but it does if the {name} ends",
+           f"[protocol] over = queue; [failure f] {CUTS[name]}; at = 8.5 s; {end_key} = 100 s", deliveries=20)
+
 write("late.py", """import banyan
 
 class Late(banyan.Protocol):
