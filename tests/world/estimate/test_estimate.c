@@ -129,6 +129,9 @@ static const struct { const char *name, *text; } scenarios[] = {
       "[overlay]\nkind = random-regular\ndegree = 4\nnodes = 100\n[protocol]\nkind = flood\n"
       "[workload news]\nkind = publish\npublications = 4000\ninterval = 10 ms\n"
       CHURN },
+    { "publications that brokers retain",
+      "[overlay]\nnodes = 20\n[protocol]\nkind = broker\nbrokers = 3\nretain = 10 min\nover = datagram\n"
+      "[workload news]\nkind = publish\nrate = 100 /s\nduration = 500 s\n" },
     { "warm-up",
       "[scenario]\nsettle = 0 s\nreplications = 1\nwarmup = 80 s\nduration = 110 s\n[network]\nlatency = 10 ms\n"
       "[overlay]\nkind = cyclon\nnodes = 500\n[protocol]\nkind = flood\n[workload news]\nkind = publish\n"
