@@ -30,12 +30,18 @@ typedef enum {
     PARAM_NODES,            /* a set of nodes, stored as Nodes; NODES_ABSENT if the key has no value */
     PARAM_MEMBERS,          /* the members of a group, stored as Nodes; users write a share, a count or a range */
     PARAM_LOSS,             /* a probability of loss or a model of burst loss (loss.h), stored as Loss */
+    PARAM_AMOUNT,           /* a whole number, or a percentage that may exceed 100 %, stored as Amount */
     PARAM_DURATION_LAW,     /* a distribution in ns, stored as Distribution; LAW_ABSENT if the key has no value */
     PARAM_SIZE_LAW,         /* a distribution in bytes, stored as Distribution; LAW_ABSENT if the key has no value */
     PARAM_BANDWIDTH_LAW,    /* a distribution in bit/s, stored as Distribution; LAW_ABSENT if the key has no value */
 } ParamType;
 
 #define PARAM_NO_COUNT UINT32_MAX
+
+typedef struct {
+    double value;           /* 0.25 for "25 %"; NaN if the key has no value */
+    bool is_share;
+} Amount;
 
 typedef struct {
     const char *name;       /* the key as users write it, for example "first-replication" */

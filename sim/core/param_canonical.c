@@ -134,8 +134,10 @@ static char *spell(const Param *param, const char *text, bool is_exact)
     uint64_t count;
     if (type == PARAM_FILE)
         return g_strdup(g_str_has_prefix(text, "./") ? text + strlen("./") : text);
-    if ((type == PARAM_COUNT || type == PARAM_WHOLE) && parse_count(text, &count, NULL))
+    if ((type == PARAM_COUNT || type == PARAM_WHOLE || type == PARAM_AMOUNT) && parse_count(text, &count, NULL))
         return g_strdup_printf("%" G_GUINT64_FORMAT, count);
+    if (type == PARAM_AMOUNT) /* 100 % is not 1 */
+        return g_strdup(text);
 
     Spelling out = { g_string_new(""), is_exact };
     if (type == PARAM_NODES || type == PARAM_MEMBERS)

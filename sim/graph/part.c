@@ -36,14 +36,22 @@ static void columns_part(const Topology *from, const GArray *kept, Topology *to)
     }
 }
 
+/* Returns the flags of the links that are kept; NULL if `flags` is. */
+static bool *flags_part(const bool *flags, const GArray *kept)
+{
+    bool *part = flags ? g_new(bool, kept->len + 1) : NULL;
+    for (guint i = 0; part && i < kept->len; i++)
+        part[i] = flags[g_array_index(kept, uint32_t, i)];
+    return part;
+}
+
 Topology *topology_part(const Topology *topology, const NodeId *number, uint32_t nodes)
 {
     g_autoptr(GArray) places = g_array_new(FALSE, FALSE, sizeof(uint32_t));
     Topology *part = topology_new(nodes, graph_part(topology->graph, number, nodes, places));
     columns_part(topology, places, part);
-    if (topology->against) part->against = g_new(bool, places->len + 1);
-    for (guint i = 0; part->against && i < places->len; i++)
-        part->against[i] = topology->against[g_array_index(places, uint32_t, i)];
+    part->against = flags_part(topology->against, places);
+    part->extra = flags_part(topology->extra, places);
     if (topology->names) part->names = g_new0(char *, nodes);
     if (topology->x) part->x = g_new(double, nodes), part->y = g_new(double, nodes);
     if (topology->ids) g_ptr_array_set_size(part->ids = g_ptr_array_new_with_free_func(g_free), (gint)nodes);

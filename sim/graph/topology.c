@@ -32,6 +32,7 @@ void topology_free(Topology *topology)
     g_free(topology->parents);
     g_free(topology->names);
     g_free(topology->against);
+    g_free(topology->extra);
     g_free(topology->x);
     g_free(topology->y);
     graph_free(topology->graph);
@@ -58,6 +59,7 @@ Topology *topology_copy(const Topology *topology)
     if (topology->ids) copy->ids = g_ptr_array_ref(topology->ids);
     copy->found = topology->found;
     if (topology->against) copy->against = g_memdup2(topology->against, copy->graph->first[nodes] * sizeof(bool));
+    if (topology->extra) copy->extra = g_memdup2(topology->extra, copy->graph->first[nodes] * sizeof(bool));
     return copy;
 }
 

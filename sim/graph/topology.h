@@ -38,6 +38,7 @@ typedef struct {
                                  * names; else NULL.  Copies share it */
     bool *against;              /* element i: the file has graph->links[i] only in the other direction; NULL: no link is
                                  * one-way.  In a run, it is NULL unless the overlay is directed */
+    bool *extra;                /* element i: graph->links[i] comes from the key `extra-links`; NULL: none does */
 } Topology;
 
 /* Creates a topology that owns `graph`.  If `graph` is NULL, creates a complete topology of `nodes` nodes. */

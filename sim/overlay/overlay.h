@@ -23,7 +23,10 @@ typedef struct {
     SimTime suspicion_time;     /* -1: detector.suspicion decides */
     bool by_site;               /* true if the overlay is built inside each site, and once more over the sites */
     char *node_table;           /* file with one row per node; NULL: not set */
+    Amount extra_links;         /* a share is one of the number of nodes */
 } OverlaySettings;
+
+#define EXTRA_LINKS_KEY "extra-links"
 
 extern const Param overlay_params[];
 

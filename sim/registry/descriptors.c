@@ -149,6 +149,8 @@ static size_t value_size(ParamType type)
         return sizeof(Nodes);
     case PARAM_LOSS:
         return sizeof(Loss);
+    case PARAM_AMOUNT:
+        return sizeof(Amount);
     case PARAM_DURATION_LAW:
     case PARAM_SIZE_LAW:
     case PARAM_BANDWIDTH_LAW:

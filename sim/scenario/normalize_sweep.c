@@ -28,7 +28,8 @@ static bool needs_unit(const ValueContext *context, const char *item)
     double value;
     if (!is_bare(item, &value) || context_unit(context) == UNIT_NONE)
         return false;
-    if (context->param->type == PARAM_MEMBERS && !item[strspn(item, "0123456789")])
+    bool counts = context->param->type == PARAM_MEMBERS || context->param->type == PARAM_AMOUNT;
+    if (counts && !item[strspn(item, "0123456789")])
         return false;
     return context_unit(context) != UNIT_SHARE || value > 1;
 }
@@ -57,7 +58,9 @@ static void warn_of_shares(const ValueContext *context, char *const *items)
         return;
 
     value = g_ascii_strtod(bare, NULL);
-    if (context->param->type == PARAM_MEMBERS && !strchr(bare, '.'))
+    if (context->param->type == PARAM_AMOUNT)
+        warn(context, "%s has no unit and is not read as %s %%; write all values with %%, or none", bare, bare);
+    else if (context->param->type == PARAM_MEMBERS && !strchr(bare, '.'))
         warn(context,
              "%s has no unit and is read as %s nodes, not as %s %%; write '%s %%' for a share, or write all values "
              "as numbers of nodes",

@@ -30,6 +30,7 @@ Unit context_unit(const ValueContext *context)
     case PARAM_SHARE:
     case PARAM_LOSS:
     case PARAM_MEMBERS:
+    case PARAM_AMOUNT:
         return UNIT_SHARE;
     default:
         return UNIT_NONE;
@@ -412,7 +413,7 @@ char *normalize_value(const ValueContext *context, const char *text)
         (g_strcmp0(yes_or_no(word), "no") == 0 || strcmp(word, "none") == 0))
         return g_strdup("off");
 
-    if (is_whole(context))
+    if (is_whole(context) || (param->type == PARAM_AMOUNT && !strchr(plain, '%')))
         return normalize_number(context, plain, true);
     bool names_data =
         g_str_has_prefix(text, "empirical") || g_str_has_prefix(text, "column") || g_str_has_prefix(text, "link");

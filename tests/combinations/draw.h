@@ -116,6 +116,7 @@ static inline char *draw_value(Draft *draft, const Param *param)
         [PARAM_DURATION] = "30 ms|200 ms|500 ms|1 s|2 s|3 s|5 s",
         [PARAM_SIZE] = "40 B|1500 B|4 kB|20 kB",
         [PARAM_NODES] = "1|1..3|0, 2|random(3)",
+        [PARAM_AMOUNT] = "1|3|50 %",
         [PARAM_MEMBERS] = "50 %|5|0..5",
         [PARAM_LOSS] = "5 %|30 %|gilbert-elliott(0.1, 0.3)",
         [PARAM_DURATION_LAW] = "100 ms|1 s|3 s|exponential(300 ms)|exponential(2 s)|uniform(0 s, 4 s)",

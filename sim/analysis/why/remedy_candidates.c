@@ -6,7 +6,9 @@
 #include "report/judge/round_times.h"
 #include "scenario/effect/effects.h"
 #include "scenario/effect/timers.h"
+#include "scenario/extra_links.h"
 #include "scenario/groups.h"
+#include "scenario/parents.h"
 #include "scenario/sets/sets.h"
 #include "workload/publish.h"
 #include "world/why/capacity.h"
@@ -120,6 +122,25 @@ static void add_section(GArray *candidates, const Scenario *scenario, const char
 
     if (subject.part == &scenario->protocol)
         add_restrictions(candidates, &subject);
+}
+
+/* Doubles the extra links, or adds some to a tree whose protocol would use them. */
+static void add_extra_links(GArray *candidates, const Scenario *scenario)
+{
+    Subject overlay = subject_unnamed(scenario, "overlay");
+    const Param *key = params_find(overlay_params, EXTRA_LINKS_KEY);
+    if (!condition_holds(&overlay, key_fact_value(key, KEY_MATTERS_IF)))
+        return;
+
+    g_autofree char *value = NULL;
+    if (scenario_has_extra_links(scenario))
+        value = format_number(2 * scenario_extra_links(scenario, scenario->nodes));
+    else if (scenario_overlay(scenario)->parent && !scenario_is_directed(scenario))
+        value = format_number(scenario->nodes);
+
+    Edit edit = { .section = "overlay", .key = key->name, .value = value };
+    if (value)
+        candidate_add(candidates, "raise", KEY_REDUNDANCY, edit, effect_of(KEY_REDUNDANCY, edit.section));
 }
 
 static bool is_overloaded(const MissColumn *column)
@@ -337,6 +358,8 @@ GArray *remedy_candidates(const Scenario *scenario, const MissColumn *column, co
 
     add_section(candidates, scenario, "protocol");
     add_section(candidates, scenario, "overlay");
+    if (column->shares[MISS_NO_PATH] > 0)
+        add_extra_links(candidates, scenario);
     add_connections(candidates, scenario, column);
 
     Edit restoring;

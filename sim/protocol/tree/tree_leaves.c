@@ -10,7 +10,7 @@
 void tree_graph_open(Graph *copy, const Topology *overlay, NodeId node, bool is_open)
 {
     for (uint32_t i = copy->first[node]; i < copy->first[node + 1]; i++) {
-        bool leads_on = is_open && !(overlay->against && overlay->against[i]);
+        bool leads_on = is_open && !(overlay->against && overlay->against[i]) && !(overlay->extra && overlay->extra[i]);
         copy->links[i].to = leads_on ? overlay->graph->links[i].to : node;
     }
 }

@@ -27,7 +27,7 @@ static void note_no_spare_links(Node *self)
 
     state->noted_spare = true;
     const char *remedy =
-        "Use a mesh such as random-regular, a kary-tree with parents = 2, or repair = grandparent, which adds links";
+        "Add extra-links to [overlay], or use a kary-tree with parents = 2, or repair = grandparent, which adds links";
     if (node_against(self)) /* no other repair follows arrows */
         remedy = shared->by_source ? "Add links to the file" : "Use more relays";
     node_note(self, "spare-links",

@@ -325,9 +325,19 @@ static bool has_several_parents(const Ini *setting)
     return param && value_constant(written_or_default(settings_section(setting, "overlay"), param->name)) > 1;
 }
 
+bool has_extra_links(const Section *overlay)
+{
+    return written_number(overlay, EXTRA_LINKS_KEY) > 0;
+}
+
+static bool has_added_links(const Ini *setting)
+{
+    return has_several_parents(setting) || has_extra_links(settings_section(setting, "overlay"));
+}
+
 bool overlay_is_one_tree(const Ini *setting)
 {
-    return kind_always_has(setting_overlay(setting), TRAIT_NO_CHOICE_OF_TREE) && !has_several_parents(setting);
+    return kind_always_has(setting_overlay(setting), TRAIT_NO_CHOICE_OF_TREE) && !has_added_links(setting);
 }
 
 static bool is_connected(const Section *overlay, const Variant *kind)
@@ -353,7 +363,8 @@ static unsigned chance_of_overlay(const Section *overlay, const Variant *kind)
     if (!is_built_in(kind))
         return CHANCE_DECIDES;
 
-    unsigned chance = kind_always_has(kind, TRAIT_NOT_RANDOM) ? CHANCE_NONE : CHANCE_LAYOUT;
+    unsigned chance =
+        kind_always_has(kind, TRAIT_NOT_RANDOM) && !has_extra_links(overlay) ? CHANCE_NONE : CHANCE_LAYOUT;
     return is_connected(overlay, kind) ? chance : chance | CHANCE_HAZARD;
 }
 
@@ -441,8 +452,7 @@ static Chance chance_of_ties(const RunSet *runs)
             processes += value_constant(written_or_default(section, "count"));
     }
 
-    bool has_one_route =
-        kind_trait_row(setting_overlay(setting), TRAIT_NO_CHOICE_OF_TREE) && !has_several_parents(setting);
+    bool has_one_route = kind_trait_row(setting_overlay(setting), TRAIT_NO_CHOICE_OF_TREE) && !has_added_links(setting);
     return processes <= 2 && has_one_route ? CHANCE_NONE : CHANCE_PATHS;
 }
 

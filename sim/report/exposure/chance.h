@@ -62,6 +62,8 @@ Forwarding forwarding_of_setting(const Ini *setting, const Variant *overlay);
 
 const Variant *setting_overlay(const Ini *setting);
 bool overlay_is_one_tree(const Ini *setting);
+
+bool has_extra_links(const Section *overlay);
 bool has_random_ties(const Ini *setting);
 
 /* True if the section makes messages wait for a link or a processor. */

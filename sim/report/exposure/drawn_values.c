@@ -64,6 +64,7 @@ bool value_is_drawn(const Param *param, const char *text)
     switch (param->type) {
     case PARAM_COUNT:
     case PARAM_WHOLE:
+    case PARAM_AMOUNT:
     case PARAM_NUMBER:
     case PARAM_BOOL:
     case PARAM_DURATION:

@@ -235,7 +235,8 @@ static bool takes_fastest_path(const Ini *setting)
 
     /* A protocol that needs a tree uses only one path of a mesh, but all trees that the overlay gives. */
     return kind_always_has(protocol, TRAIT_KEEPS_TO_LINKS) ||
-           kind_always_has(setting_overlay(setting), TRAIT_NO_CHOICE_OF_TREE);
+           (kind_always_has(setting_overlay(setting), TRAIT_NO_CHOICE_OF_TREE) &&
+            !has_extra_links(settings_section(setting, "overlay")));
 }
 
 /* True if calls or messages go straight to their receivers, and no latency that chance may draw makes them all late.

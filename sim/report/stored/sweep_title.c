@@ -32,6 +32,7 @@ static const Term whole_titles[] = {
     { "overlay", NULL, "nodes", "nodes in the overlay" },
     { "overlay", "random-regular", "degree", "neighbors per node" },
     { "overlay", "kary-tree", "arity", "children per node" },
+    { "overlay", NULL, "extra-links", "extra links" },
     { "overlay", NULL, "node-table", "node table" },
     { "overlay", NULL, "kind", "overlay" },
     { "protocol", NULL, "kind", "protocol" },

@@ -59,6 +59,12 @@ static bool is_rate(Setting setting)
     return setting.param->type >= PARAM_DURATION_LAW && arrivals_rate(setting.field) > 0;
 }
 
+static bool is_share(Setting setting)
+{
+    ParamType type = setting.param->type;
+    return type == PARAM_SHARE || (type == PARAM_AMOUNT && ((const Amount *)setting.field)->is_share);
+}
+
 /* Returns the value of a key that is a number, in its smallest unit.  NaN if it has no value or is not a number. */
 static double number_of(Setting setting)
 {
@@ -79,6 +85,8 @@ static double number_of(Setting setting)
     case PARAM_SIZE_LAW:
     case PARAM_BANDWIDTH_LAW:
         return ((const Distribution *)field)->kind == LAW_CONSTANT ? ((const Distribution *)field)->a : NAN;
+    case PARAM_AMOUNT:
+        return ((const Amount *)field)->value;
     case PARAM_MEMBERS:
         return ((const Nodes *)field)->kind == NODES_COUNT ? ((const Nodes *)field)->count * 1.0 : NAN;
     default:
@@ -193,7 +201,7 @@ char *setting_text(Setting setting)
         return size_of(number);
     if (!isnan(number) && (type == PARAM_DURATION || type == PARAM_DURATION_LAW))
         return time_of(number);
-    if (!isnan(number) && type == PARAM_SHARE) {
+    if (!isnan(number) && is_share(setting)) {
         char percent[G_ASCII_DTOSTR_BUF_SIZE];
         return g_strconcat(g_ascii_formatd(percent, sizeof percent, "%.15g", 100 * number), " %", NULL);
     }

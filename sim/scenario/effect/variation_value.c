@@ -48,7 +48,7 @@ char *variation_scaled(const Param *param, const char *text, double factor, bool
     if (name)
         return call_scaled(param, name, inner, factor);
     whole |= param->type == PARAM_COUNT || param->type == PARAM_WHOLE ||
-             (param->type == PARAM_MEMBERS && !strpbrk(text, "%."));
+             ((param->type == PARAM_MEMBERS || param->type == PARAM_AMOUNT) && !strpbrk(text, "%."));
     return number_scaled(text, factor, whole);
 }
 

@@ -1,10 +1,13 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Checks the domains of a failure, its place(…), and the sets at the ends of its links. */
+/* Checks the domains of a failure, its place(…), and the sets at the ends of its links.  Counts its victims. */
 
 #include "core/compare.h"
 #include "core/fault.h"
+#include "core/share.h"
 #include "core/suggest.h"
 #include "failure/link_cut.h"
+#include "registry/plugins.h"
+#include "scenario/groups.h"
 #include "scenario/nodes/domains.h"
 #include "scenario/nodes/make.h"
 #include "scenario/nodes/places.h"
@@ -137,9 +140,67 @@ static void note_domain_count(const Scenario *scenario, const Keys *keys, const 
                   candidates ? "the nodes are in" : "the scenario has", offered, noun, offered);
 }
 
+/* ---- stagger ---- */
+
+/* Returns the most nodes that a key can name. */
+static uint32_t nodes_most(const Making *making, const Nodes *nodes)
+{
+    const Scenario *scenario = making->scenario;
+    const Group *group = nodes->kind == NODES_MEMBERS ? scenario_group(scenario, nodes->group) : NULL;
+    if (group)
+        return nodes_most(making, &group->members);
+    if (nodes->kind == NODES_EACH)
+        return 1;
+
+    g_autoptr(GArray) fixed = nodes->kind == NODES_ABSENT ? NULL : nodes_fixed(scenario, nodes);
+    if (fixed)
+        return fixed->len;
+
+    uint32_t count =
+        nodes->kind == NODES_SET ? making_set_size(making, nodes->group) : nodes_count(nodes, scenario->nodes);
+    return MIN(count, scenario->nodes);
+}
+
+/* Returns the most nodes or domains from which a crash selects. */
+static uint32_t candidates_most(const Making *making, const Part *crash)
+{
+    const Scenario *scenario = making->scenario;
+    const Nodes *nodes = part_field(crash, "nodes", PARAM_NODES);
+    uint32_t most = nodes_most(making, nodes);
+
+    g_autoptr(Domains) domains = domains_fixed(scenario, crash);
+    if (domains) {
+        g_autoptr(GArray) fixed = nodes->kind == NODES_ABSENT ? NULL : nodes_fixed(scenario, nodes);
+        return MIN(most, domains_among(domains, fixed));
+    }
+
+    g_auto(DomainRule) rule;
+    (void)domain_rule_parse(failure_domains_text(crash), &rule);
+    uint32_t count = rule.kind == DOMAINS_SITES ? scenario->sites->count : rule.blocks;
+    return count ? MIN(most, count) : most;
+}
+
+/* Returns the value of Part.turns.  With `probability`, less than one run in a million has more. */
+static uint32_t turns_most(const Making *making, const Part *failure)
+{
+    enum { DEVIATIONS = 5 };
+    const SimTime *stagger = part_field(failure, "stagger", PARAM_DURATION);
+    if (!stagger || !*stagger || registry_is_added(failure->variant))
+        return 0;
+
+    uint32_t candidates = candidates_most(making, failure);
+    double fraction = *(const double *)part_field(failure, "fraction", PARAM_SHARE);
+    double mean = *(const double *)part_field(failure, "probability", PARAM_SHARE) * candidates;
+    if (!isnan(fraction))
+        return (uint32_t)share_count(fraction, candidates);
+    if (!isnan(mean))
+        return mean > 0 ? (uint32_t)fmin(ceil(mean + DEVIATIONS * (sqrt(mean) + 1)), candidates) : 0;
+    return MIN(candidates, *(const uint32_t *)part_field(failure, "count", PARAM_COUNT));
+}
+
 /* ---- all of them ---- */
 
-void fits_failure_selectors(const Making *making, const Part *failure)
+void fits_failure_selectors(const Making *making, Part *failure)
 {
     const Scenario *scenario = making->scenario;
     const Keys *keys = making_keys(making, "failure", failure->name);
@@ -157,4 +218,5 @@ void fits_failure_selectors(const Making *making, const Part *failure)
     for (guint i = 0; links && i < links->len; i++)
         note_ends(scenario, keys, &g_array_index(links, SetLink, i));
     note_domain_count(scenario, keys, failure);
+    failure->turns = turns_most(making, failure);
 }

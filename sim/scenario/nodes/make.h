@@ -33,7 +33,7 @@ void node_rows_note_domains(NodeRows *rows, guint column);
 void making_domain_column(const Making *making, const Keys *keys);
 
 /* Checks the domains of a failure, its place(…), and the ends of its links.  A part of fits_selectors(). */
-void fits_failure_selectors(const Making *making, const Part *failure);
+void fits_failure_selectors(const Making *making, Part *failure);
 
 /* Notes the selectors that match nothing, or may be misunderstood. */
 void fits_selectors(const Making *making);

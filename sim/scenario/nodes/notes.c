@@ -151,7 +151,7 @@ void fits_selectors(const Making *making)
     }
 
     for (guint i = 0; i < scenario->failures->len; i++) {
-        const Part *failure = scenario->failures->pdata[i];
+        Part *failure = scenario->failures->pdata[i];
         check_match(making, "failure", failure->name, match_of_failure(scenario, failure));
         fits_failure_selectors(making, failure);
     }
