@@ -71,10 +71,11 @@ bool chosen_may_replace(const Experiment *experiment, const Question *question, 
                                  directory, foreign);
 }
 
-/* Leaves no answer in the directory.  Its results move to earlier/, unless `deletes` is set. */
+/* Leaves no answer in the directory.  It moves to earlier/ with its results, unless `deletes` is set. */
 static bool remove_answer(const char *directory, bool deletes, GError **error)
 {
-    return (!has(directory, RESULTS) || store_remove(directory, deletes, error)) &&
+    const char *scenario = has(directory, CHOICE_FILE) ? CHOICE_FILE : NULL;
+    return (!has(directory, RESULTS) || store_remove(directory, scenario, deletes, error)) &&
            output_remove(directory, CHOICE_FILE, OUTPUT_TEXT, error);
 }
 
@@ -151,6 +152,13 @@ static bool write_answer(const Choice *choice, const char *directory, const char
     return verdicts != NULL;
 }
 
+static bool has_other_answer(const char *directory, const char *text)
+{
+    g_autofree char *path = g_build_filename(directory, CHOICE_FILE, NULL), *earlier = NULL;
+    return g_file_test(path, G_FILE_TEST_IS_REGULAR) && g_file_get_contents(path, &earlier, NULL, NULL) &&
+           !g_str_equal(earlier, text);
+}
+
 static bool replace_answer(const Choice *choice, const char *directory, GError **error)
 {
     if (!choice->meeting)
@@ -163,6 +171,8 @@ static bool replace_answer(const Choice *choice, const char *directory, GError *
         return error_set(error, g_error_matches(cause, SIM_ERROR, SIM_ERROR_DISK) ? SIM_ERROR_DISK : SIM_ERROR_FILE,
                          "%s", cause->message);
 
+    if (has_other_answer(directory, text) && !remove_answer(directory, false, error))
+        return false;
     return write_answer(choice, directory, text, error);
 }
 
