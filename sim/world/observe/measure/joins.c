@@ -3,7 +3,7 @@
 #include "core/binary_search.h"
 #include "world/observe/deliveries.h"
 
-/* A stay is a join if it begins after the group's first measured publication, and another node publishes during it. */
+/* A stay is a join if it begins after the group's first measured publication, and one of another node is due in it. */
 static bool is_join(const GPtrArray *publications, NodeId node, const Period *stay)
 {
     const Publication *const *list = (const Publication *const *)publications->pdata;
@@ -19,7 +19,7 @@ static void joins_count(World *world, uint32_t group)
 {
     g_autoptr(GPtrArray) publications = g_ptr_array_new();
     FOR_DUE (state, world)
-        if (state->public.group == group && state->counted && !state->skipped)
+        if (state->public.group == group && state->counted)
             g_ptr_array_add(publications, (gpointer)&state->public);
 
     const Periods *stays = &world->groups[group].subscriptions->stays;
