@@ -81,7 +81,7 @@ static bool keeps_datagrams(const Scenario *row)
     return transport_keeps_datagrams(row, row->protocol.variant);
 }
 
-static bool needs_slow_start(const Scenario *row)
+bool transport_needs_slow_start(const Scenario *row)
 {
     return packets_of(row) == PACKETS_LARGE && !keeps_datagrams(row);
 }
@@ -103,12 +103,18 @@ static bool any_row(const Plan *plan, bool (*holds)(const Scenario *row))
 
 bool transport_is_shared(const Plan *plan)
 {
-    return any_row(plan, needs_slow_start) && !any_row(plan, scenario_loses_messages);
+    return any_row(plan, transport_needs_slow_start) && !any_row(plan, scenario_loses_messages);
 }
 
 bool transport_wants_connections(const Plan *plan, const Scenario *row)
 {
-    return plan->wants_connections || (row && needs_slow_start(row));
+    return plan->wants_connections || (row && transport_needs_slow_start(row));
+}
+
+bool transport_turns_with(const Scenario *unedited, const Scenario *edited)
+{
+    return transport_needs_slow_start(unedited) != transport_needs_slow_start(edited) &&
+           packets_of(edited) != PACKETS_CODED;
 }
 
 bool transport_needs_timeout(const Plan *plan, uint32_t variant, uint32_t point)
@@ -126,7 +132,7 @@ bool transport_needs_timeout(const Plan *plan, uint32_t variant, uint32_t point)
 
 static bool has_special_defaults(const Scenario *row)
 {
-    return scenario_overlay(row)->live || needs_slow_start(row);
+    return scenario_overlay(row)->live || transport_needs_slow_start(row);
 }
 
 void transport_keep_under_cut(const Plan *plan, uint32_t row, GStrvBuilder *overrides)

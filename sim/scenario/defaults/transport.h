@@ -26,6 +26,10 @@ bool transport_is_shared(const Plan *plan);
  * NULL before it has been made. */
 bool transport_wants_connections(const Plan *plan, const Scenario *row);
 
+/* True if the packets of a row are so large that `over = auto` means connections; and if an edit changes that. */
+bool transport_needs_slow_start(const Scenario *row);
+bool transport_turns_with(const Scenario *unedited, const Scenario *edited);
+
 /* True if the row has connections, by `over` or from its overlay. */
 bool scenario_has_connections(const Scenario *scenario);
 
