@@ -161,10 +161,22 @@ static const char *missing_time_of(const PlotCurves *chart, const PlotCurve *cur
 
 /* ---- the figure ---- */
 
+/* Only a failure in mid-stream causes an interruption.  The empty strip of another row would look like no damage. */
+static bool hides_misses(const Samples *samples, const PlotCell *cell)
+{
+    return !has_value(samples, cell->variant, cell->point) && mean_of(samples, cell, "delivery_ratio") < 1;
+}
+
 static void read_curves(Figure *figure)
 {
     PlotCurves *chart = figure->chart;
     for (guint i = 0; i < chart->roles->cells->len; i++) {
+        if (hides_misses(chart->samples, plot_cell(chart->roles, i))) {
+            plot_sheet_caveat(figure->sheet, "\"%s\" has misses, but no interruption, and so no strip.",
+                              name_of(chart, plot_cell(chart->roles, i)));
+            continue;
+        }
+
         PlotCurve *curve = curves_of(chart, plot_cell(chart->roles, i));
         curve->failures = curves_read_failures(chart->samples, curve->cell);
         figure->with_deadline += has_deadline(chart->samples, curve->cell);
