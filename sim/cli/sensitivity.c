@@ -17,6 +17,7 @@
 #include "analysis/sensitivity/sensitivity.h"
 #include "analysis/sensitivity/sensitivity_picture.h"
 #include "report/stored/planned.h"
+#include "report/stored/headline.h"
 #include "report/stored/settings.h"
 #include "scenario/metrics.h"
 #include "scenario/own/requested.h"
@@ -26,7 +27,6 @@
 enum { OWN_FEW = 3, OWN_MOST = 20 };
 
 #define WORTH_TELLING_S 2.0 /* a shorter time needs no corrected estimate */
-#define REACHED "delivery_ratio"
 #define LATENCY "latency_p50_ms"
 #define TAIL_LATENCY "latency_p99_ms"
 
@@ -77,7 +77,7 @@ static uint32_t *own_runs(Plan *plan, uint32_t given)
 static guint usual_metric(const Samples *samples, const GArray *chosen, int at)
 {
     guint subject = choice_subject(samples, chosen);
-    int latency = samples_find(samples->metrics, LATENCY);
+    int latency = samples_find(samples->metrics, headline_has_window(samples) ? HEADLINE_LATENCY : LATENCY);
     bool timed = latency >= 0 && samples_mean(samples, 0, (guint)MAX(at, 0), (guint)latency).count;
     return choice_varies(samples, subject) || !timed ? subject : (guint)latency;
 }
@@ -95,7 +95,8 @@ static bool choose_question(Samples *samples, Sensitivity *sensitivity, GError *
     if (!chosen->len)
         return error_set(error, SIM_ERROR_RESULT, "%s: the scenario has no answer; name one with --metric", plan->path);
 
-    int reached = samples_find(samples->metrics, REACHED);
+    char *ratio = (char *)headline_metric(samples);
+    int reached = samples_find(samples->metrics, ratio);
     int at = point ? samples_find(samples->points, plan->points[sensitivity->point].json) : -1;
     bool named = metric || settings_of_experiment(samples, "answer");
     guint first = named ? g_array_index(chosen, guint, 0) : usual_metric(samples, chosen, at);
@@ -113,10 +114,12 @@ static bool choose_question(Samples *samples, Sensitivity *sensitivity, GError *
         if (g_array_index(chosen, guint, i) != (guint)reached)
             sensitivity->next = g_strdup(samples_metric(samples, g_array_index(chosen, guint, i)));
     sensitivity->metrics = g_strdupv((char *[]){ (char *)samples_metric(samples, first),
-                                                 reached < 0 || (guint)reached == first ? NULL : REACHED, NULL });
+                                                 reached < 0 || (guint)reached == first ? NULL : ratio, NULL });
 
     if (measure_is_time(sensitivity->metrics[0]) || samples_find(samples->metrics, TAIL_LATENCY) < 0)
         sensitivity->latency_metric = NULL;
+    else if (sensitivity->latency_metric)
+        sensitivity->latency_metric = headline_latency(samples);
     return true;
 }
 

@@ -3,6 +3,7 @@
 #include <stdio.h>
 
 #include "cli/question.h"
+#include "report/stored/headline.h"
 #include "report/judge/causes.h"
 #include "report/judge/expectation.h"
 #include "report/export.h"
@@ -39,9 +40,9 @@ static GPtrArray *notices_of(const Tuning *tuning)
     if (lateness)
         notices_add(notices, NOTICE_NOTE, "%s", lateness);
 
-    for (guint i = 0; i < tuning->plan->expects->len; i++)
-        if (expectation_from_failure(tuning->plan->expects->pdata[i], tuning->samples))
-            notices_add(notices, NOTICE_NOTE, "a delivery ratio counts " FROM_FAILURE " if that makes it lower");
+    if (headline_has_window(tuning->samples))
+        notices_add(notices, NOTICE_NOTE, "a goal counts the %s if that is worse than the whole stream",
+                    headline_window_words(tuning->samples));
 
     g_autofree char *absent = absence_sentence(tuning->samples);
     if (absent)

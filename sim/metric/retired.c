@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Describes the metrics that only stored results of releases before 2.0.0 have. */
+/* Describes the metrics that only stored results of earlier releases have. */
 #include "core/facts.h"
 #include "core/metric_text.h"
 #include "metric/built_in.h"
@@ -18,6 +18,14 @@ const MetricName retired_metrics[] = {
       "below its earlier level; no value if a loss lasts to the end" },
     { "delivery_recovered", "%", "runs that recover", BETTER_HIGHER, 0,
       "0 if delivery at the end is still more than 1 percentage point below its earlier level; otherwise 1" },
+    { "delivery_ratio_since", "%", "delivery ratio from first failure", BETTER_HIGHER, 0,
+      "delivery_ratio of the publications from window_start_s to the end" },
+    { "latency_since_p99_ms", "ms", "latency p99 from first failure", BETTER_LOWER, 0,
+      "latency_p99_ms of the deliveries that delivery_ratio_since counts" },
+    { "delivery_ratio_since_own", "%", "delivery ratio from own first failure", BETTER_HIGHER, 0,
+      "delivery_ratio of the publications from the run's first failure in mid-stream to the end" },
+    { "window_start_s", "s", "first failure of the study", BETTER_NEITHER, 0,
+      "earliest time at which a failure in mid-stream can begin, in any variant, case or sweep point" },
     METRIC_END
 };
 
@@ -28,9 +36,19 @@ METRIC_TEXTS(retired_metrics, { "recovery_ms outage_ms delivery_drop_ms", METRIC
              { "delivery_recovered", METRIC_UNDEFINED_IF, "the source or all receivers were down" },
              { "delivery_drop_ms", METRIC_UNDEFINED_IF, "the run has not recovered" })
 
+METRIC_TEXTS(retired_metrics,
+             { "delivery_ratio_since delivery_ratio_since_own", METRIC_SUCCESSOR, "delivery_ratio_worst" },
+             { "latency_since_p99_ms", METRIC_SUCCESSOR, "latency_worst_p99_ms" })
+
+METRIC_TEXTS(retired_metrics, { "latency_since_p99_ms", METRIC_TAIL, TAIL_P99 },
+             { "latency_since_p99_ms", METRIC_PERCENTILE, "99" },
+             { "latency_since_p99_ms", METRIC_HISTOGRAM, "latency_since" })
+
 METRIC_CASES(retired_metrics,
+             { "latency_since_p99_ms", "delivery_ratio_since", 0.99, "Latency covers successful deliveries only." },
              { "recovery_ms", "recovered_share", 1, "The time to recover counts only the failures with a recovery." },
              { "delivery_drop_ms", "delivery_recovered", 1, "The longest dip covers only the runs that recover." })
 
 METRIC_FACTS(retired_metrics, { "delivery_ratio_at_send delivery_recovered recovered_share", METRIC_OF_TRIALS },
-             { "delivery_ratio_at_send", METRIC_OF_RECEIVERS })
+             { "delivery_ratio_since delivery_ratio_since_own", METRIC_OF_TRIALS },
+             { "delivery_ratio_at_send delivery_ratio_since delivery_ratio_since_own", METRIC_OF_RECEIVERS })

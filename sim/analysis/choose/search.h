@@ -34,6 +34,7 @@ typedef struct {
 
     bool finalist;           /* set by the caller for a prospective winner, which gets further tests */
     GPtrArray *further_runs; /* array of MeasuredRun *: those in which it held against rare failures */
+    bool gives_way;          /* as a finalist, it could not prove the goals, but another standing does */
     bool held_longer;        /* it was not overloaded with Question.longer */
 } Standing;
 

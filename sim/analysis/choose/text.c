@@ -6,6 +6,7 @@
 #include "analysis/cells.h"
 #include "analysis/choose/choice.h"
 #include "report/stored/final_losses.h"
+#include "report/judge/goal_parts.h"
 #include "report/stored/headline.h"
 #include "report/format/json.h"
 #include "report/format/layout.h"
@@ -51,6 +52,14 @@ static void add_cost(GString *text, const Choice *choice)
     }
 
     double cost = estimate.value;
+    for (const Standing *one = second; one < best + choice->meeting; one++) {
+        if (one->gives_way && standing_cell(one, choice->metric).estimate.value < cost) {
+            g_autofree char *rival = name_of(choice, one);
+            g_string_append_printf(text, "  \"%s\" is cheaper, but not proven.", rival);
+            return;
+        }
+    }
+
     double other = standing_cell(second, choice->metric).estimate.value;
     if (!(other <= cost + CHOICE_TIE * fabs(cost)))
         return;
@@ -173,8 +182,9 @@ static double cell_value(const Choice *choice, const Standing *standing, const c
     const GPtrArray *goals = choice->question->base->expects;
     for (guint i = 0; i < goals->len; i++) {
         const Expect *goal = goals->pdata[i];
-        bool is_special = goal->pooled || measure_is_pooled(metric) || expectation_limits_maximum(goal) ||
-                          (standing->samples && expectation_from_failure(goal, standing->samples));
+        bool is_special =
+            goal->pooled || measure_is_pooled(metric) || expectation_limits_maximum(goal) ||
+            (standing->samples && expectation_in_row(goal, standing->samples, (RowId){ 0, 0 }).is_of_window);
         if (is_special && strcmp(goal->metric, metric) == 0)
             return goal_value(choice, standing, i);
     }
@@ -194,9 +204,9 @@ static void add_cell(Table *table, const Choice *choice, const Standing *standin
         value_cell(&cell.estimate, scale_of(choice, metric), summary_symbols(cell.marks & MARKS_STARRED));
     table_add_value(table, &text, false);
     table_explain_symbols(table, cell.marks);
-    if (g_str_equal(metric, "delivery_ratio") && cell.estimate.value < standing_cell(standing, metric).estimate.value &&
-        samples_has_value(standing->samples, HEADLINE_SINCE_OWN))
-        table_note(table, "", "A delivery ratio counts " FROM_FAILURE " if that makes it lower.");
+    if (standing->samples && headline_has_window(standing->samples))
+        table_note(table, "", "The column of a goal shows the %s if that is worse than the whole stream.",
+                   headline_window_words(standing->samples));
 }
 
 static void add_table(Document *document, const Choice *choice)
@@ -252,7 +262,11 @@ static void explain_winner(Document *document, const Choice *choice)
     const Standing *winner = choice->standings;
     if (winner->further_runs->len) {
         const char *metric = choice->question->reach->metric;
-        double mean = standing_mean(&(Standing){ .runs = winner->further_runs }, metric);
+        const Standing further = { .runs = winner->further_runs };
+        double mean = standing_mean(&further, metric);
+        if (goal_has_windows(choice->question->reach) && headline_has_window(winner->samples))
+            mean = fmin(mean, standing_mean(&further, HEADLINE_WORST));
+
         g_autofree char *ratio = value_text(mean, measure_scale(metric, 1));
         g_autofree char *label = measure_label(metric);
         document_note(document, "", "The winner got %u further runs, in which its %s was %s" NO_BREAK "%%.",

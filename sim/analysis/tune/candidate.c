@@ -113,11 +113,10 @@ static bool is_same_for_all_seeds(const Samples *samples, const RowVerdict *verd
            estimate_is_constant(&verdict->judged);
 }
 
-/* Judges `tested`, which is `goal` or its share of cases.  If this verdict is the first or the worst so far, makes it
- * that of the setting, and returns true. */
-static bool decides(const Tuner *tuner, Candidate *setting, Evidence evidence, const Expect *goal, const Expect *tested)
+/* Makes the verdict on a goal that of the setting, if it is the first or the worst so far. */
+static void judge_goal(const Tuner *tuner, Candidate *setting, Evidence evidence, const Expect *goal)
 {
-    Judgement judgement = goal_judge(tested, evidence.samples, evidence.row);
+    Judgement judgement = goal_judge(goal, evidence.samples, evidence.row);
     CandidateState state = state_for(tuner, setting, evidence, &judgement);
     setting->unprovable |= is_unprovable(tuner, &judgement);
     setting->has_exact_goal |= goal_is_exact(goal);
@@ -126,27 +125,12 @@ static bool decides(const Tuner *tuner, Candidate *setting, Evidence evidence, c
     if (judgement.doubt == DOUBT_BOUND)
         setting->cut_goal = goal;
     if (!is_worse(state, setting->state))
-        return false;
+        return;
 
     setting->state = state;
     setting->goal = goal;
     setting->judgement = judgement;
-    setting->judgement.expect = goal;
-    setting->cases = (Estimate){ 0 };
-    return true;
-}
-
-static void judge_goal(const Tuner *tuner, Candidate *setting, Evidence evidence, const Expect *goal)
-{
-    const Tuning *tuning = tuner->tuning;
-    (void)decides(tuner, setting, evidence, goal, goal);
-
-    const char *share = expectation_share(goal, tuning->plan, tuning->samples, setting->variant, setting->point);
-    Expect enough = { .metric = (char *)g_intern_string(share),
-                      .op = EXPECT_GE,
-                      .value = expectation_cases(goal->metric) };
-    if (share && decides(tuner, setting, evidence, goal, &enough))
-        setting->cases = samples_named(tuning->samples, setting->row.variant, setting->row.point, share);
+    setting->cases = judgement.verdict.is_of_cases ? judgement.verdict.judged : (Estimate){ 0 };
 }
 
 const SweepKey *tuning_key(const Tuning *tuning)
@@ -249,6 +233,8 @@ static void describe_goal(const Samples *samples, Candidate *setting, RowId row)
     if (metric_is_delivery_latency(measure_find(metric)))
         metric = metric_cases(measure_find(metric))->share;
     setting->absence = setting->value.count ? NULL : absence_reason(samples, row.variant, row.point, metric);
+    if (verdict.lacks_receivers)
+        setting->absence = ABSENCE_RECEIVER;
 }
 
 void candidate_judge(const Tuner *tuner, Candidate *setting)

@@ -14,8 +14,7 @@ static double stored_missed(const Samples *samples, const MissTable *table, uint
     if (!plan_find_row(table->plan, variant, point, samples, &row))
         return NAN;
 
-    double ratio = table->has_window ? samples_named(samples, row.variant, row.point, HEADLINE_SINCE).value : NAN;
-    return 1 - (isnan(ratio) ? samples_named(samples, row.variant, row.point, "delivery_ratio").value : ratio);
+    return 1 - samples_named(samples, row.variant, row.point, "delivery_ratio").value;
 }
 
 static bool differs_only_in(const Plan *plan, const Point *point, const Point *other, uint32_t axis)

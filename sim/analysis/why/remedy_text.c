@@ -123,12 +123,6 @@ static void explain_effects(Table *rows, const Remedies *remedies)
         table_note(rows, "", "%s", text->str + 1);
 }
 
-/* The latency is that of the deliveries whose misses the table counts. */
-static const char *latency_metric(const MissTable *table)
-{
-    return table->has_window ? HEADLINE_LATENCY : "latency_p99_ms";
-}
-
 /* A wrapped line could not be copied, so each has a row. */
 static void add_further_lines(Table *rows, const MissTable *table, uint32_t variant, const Remedy *remedy)
 {
@@ -155,7 +149,7 @@ static Table *remedy_table(const MissTable *table, const MissColumn *column)
     table_column(rows, 'l', "change", "");
     table_column(rows, 'r', "missed" NO_BREAK "(%)", "");
 
-    const char *prices[PRICES] = { latency_metric(table), headline_cost(samples) };
+    const char *prices[PRICES] = { "latency_p99_ms", headline_cost(samples) };
     Scale scales[PRICES];
     for (int m = 0; m < PRICES; m++) {
         scales[m] = cell_scale(samples, prices[m]);

@@ -90,8 +90,6 @@ static char *story_text(const Why *why, const WhyRun *run)
     g_autofree char *variant = why_variant_text(run->plan, run->variant, " of ");
     if (story->copies)
         g_string_printf(text, "In run %u", run->replication);
-    else if (why->mechanisms.due_since && !mechanisms_miss_in_window(&why->mechanisms))
-        g_string_printf(text, "For example, before the failure in run %u%s", run->replication, variant);
     else
         g_string_printf(text, "For example, in run %u%s", run->replication, variant);
 

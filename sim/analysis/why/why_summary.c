@@ -14,7 +14,7 @@ void why_add_example(Document *document, const MissTable *table, Samples *sample
 {
     WhyRun run = replay_choose_stored(samples, table->plan, VARIANT_ALL, table->point);
     const Mechanisms *known = miss_table_find(table, &run);
-    bool has_miss = known && miss_table_share(table, known, MISS_KINDS) > 0;
+    bool has_miss = known && mechanisms_missed(known) > 0;
     if (!has_miss && !miss_table_worst(table, &run))
         return;
 

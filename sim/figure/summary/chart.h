@@ -35,7 +35,6 @@ typedef struct {
     guint panel_count;
     const char *headline; /* the metric of the first panel, before `answer` and flat curves change the panels */
     const char *set;      /* the suffix of the node set whose metrics replace those of all nodes; NULL: none */
-    bool adds_during;     /* there is an additional panel, with the delivery ratio during the failure */
 } SummaryChart;
 
 #define SUMMARY_DATA_HEADER "name\tplace\tmean\tlow\thigh\thollow\trounded\tunit\tmetric\tvariant\tsweep point"

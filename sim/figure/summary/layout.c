@@ -471,7 +471,7 @@ static guint panels_across(const SummaryChart *chart)
 
     /* A fourth panel must not double the lines of a figure that is short of height. */
     bool has_groups = chart->has_curves && chart->roles->titles->len > 1;
-    bool keeps_line = has_groups || (chart->adds_during && chart->ask->height > 0);
+    bool keeps_line = has_groups;
     double least = keeps_line ? MIN_PANEL_WIDTH * MAX_ACROSS / (MAX_ACROSS + 1) : MIN_PANEL_WIDTH;
 
     double narrowest = fmax(least, chart->has_curves ? MIN_AXIS_WIDTH * chart->roles->x_keys->len : 0);

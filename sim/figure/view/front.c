@@ -406,7 +406,7 @@ bool plot_front_suits(const PlotAsk *ask, const PlotRoles *roles)
 
 static bool is_delivery_ratio(const char *metric)
 {
-    return metric_is_reach(measure_find(metric)) || g_str_equal(metric, HEADLINE_SINCE) ||
+    return metric_is_reach(measure_find(metric)) || g_str_equal(metric, HEADLINE_WORST) ||
            g_str_equal(metric, HEADLINE_OF_FAILURE) || g_str_equal(metric, HEADLINE_DURING);
 }
 

@@ -102,6 +102,7 @@ bool plot_has_several_axes(const PlotAsk *ask)
 
 AxisWish view_y_wish(const PlotAsk *ask, guint index, guint count)
 {
+    g_assert(index < count);
     AxisWish wish = index ? (AxisWish){ 0 } : ask->y_axis;
     wish.is_complement = asks_for_misses(ask, index);
 

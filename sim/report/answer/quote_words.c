@@ -28,7 +28,7 @@ static Wording wording_of_share(const Samples *samples, const char *metric)
     if (g_str_equal(metric, headline_metric(samples))) {
         words.verb = (Verb){ "reaches", "reach" };
         if (headline_has_window(samples))
-            words.rest = interned("%s of publications sent %s", words.rest, headline_window_words(samples));
+            words.rest = interned("%s in the %s", words.rest, headline_window_words(samples));
         return words;
     }
 
@@ -58,6 +58,8 @@ static Wording wording_of_metric(const Samples *samples, const char *metric)
     const Verb has = { "has", "have" };
     if (g_str_equal(metric, "bytes_per_byte") && measure_is_built_in(metric))
         return (Wording){ "Cost", "", { "sends", "send" }, "", "", " bytes per byte delivered" };
+    if (g_str_equal(metric, HEADLINE_END) && measure_is_built_in(metric))
+        return (Wording){ "At the end", "", { "reaches", "reach" }, "", "", " of the receivers" };
     if (is_interruption(metric))
         return (Wording){ "Interruption", "", has, "", "", " per receiver" };
     if (g_str_equal(metric, HEADLINE_GAP) && measure_is_built_in(metric))
@@ -68,7 +70,7 @@ static Wording wording_of_metric(const Samples *samples, const char *metric)
         return (Wording){ "Duplicates", "", has, "", "", interned(" %s per run", heading) };
 
     bool is_of_stream = covers_whole_stream(metric) && headline_has_window(samples);
-    const char *topic = interned("%s%s: ", heading, is_of_stream ? " (all publications)" : "");
+    const char *topic = interned("%s%s: ", heading, is_of_stream ? " (whole stream)" : "");
 
     const char *label = "Result";
     if (measure_is_time(metric))
@@ -116,7 +118,7 @@ char *answer_subject_name(const Overview *overview, const OverviewColumn *column
         *name = g_ascii_toupper(*name);
 
     bool is_of_stream = headline_has_window(samples) && covers_whole_stream(column->metric);
-    return g_strconcat(name, is_of_stream ? " (all publications)" : "", NULL);
+    return g_strconcat(name, is_of_stream ? " (whole stream)" : "", NULL);
 }
 
 /* ---- rows ---- */

@@ -14,7 +14,7 @@
 static bool applies_to(const char *share)
 {
     g_autofree char *base = measure_base(share);
-    static const char *const ratios[] = { WHOLE, HEADLINE_SINCE, HEADLINE_OF_FAILURE, NULL };
+    static const char *const ratios[] = { WHOLE, HEADLINE_WORST, "delivery_ratio_slowest", HEADLINE_OF_FAILURE, NULL };
     return g_strv_contains(ratios, base) && measure_is_built_in(base) && measure_is_built_in(DEPARTED);
 }
 

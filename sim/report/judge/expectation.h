@@ -7,13 +7,17 @@
 /* The verdict in one row, with the mean, pooled ratio or difference that it is about. */
 typedef struct {
     RowId row;
-    const char *metric; /* of `observed`: that of the expectation, or expectation_from_failure() if that is lower */
+    const char *metric; /* of `observed`: that of the expectation, or its counterpart in a window */
     Estimate observed;
     bool holds;
-    bool lacks_end; /* it fails whatever its value, because the period that it limits has not ended */
+    bool is_of_window;    /* it quotes the worst window, because that is worse than the whole stream (goal_parts.h) */
+    bool lacks_end;       /* it fails whatever its value, because the period that it limits has not ended */
+    bool lacks_receivers; /* it has no value, because the failures leave no receiver */
 
-    /* What decides: the goal and `observed`, or else the share in time (time_goal.h). */
-    bool is_of_share;
+    /* What decides: the goal and `observed`, or else one of two shares. */
+    bool is_of_share;  /* the share in time (time_goal.h) */
+    bool is_of_cases;  /* the share of the cases that `observed` covers */
+    const char *times; /* the percentile whose histogram gives `judged`, or NULL */
     Expect goal;
     Estimate judged;
 } RowVerdict;
@@ -44,23 +48,18 @@ bool expectation_applies(const Expect *expect, const Plan *plan, uint32_t varian
 /* The same for the scenario with this index in the plan, if the results have its row.  Then it sets *row. */
 bool expectation_finds_row(const Expect *expect, const Plan *plan, const Samples *samples, uint32_t index, RowId *row);
 
+/* The worst of the parts of the goal (goal_parts.h). */
 RowVerdict expectation_in_row(const Expect *expect, const Samples *samples, RowId row);
-
-/* A lower limit on delivery_ratio must also hold from each row's first failure on; otherwise a failure that comes late
- * would meet any goal.  Returns that metric; NULL if there is none. */
-const char *expectation_from_failure(const Expect *expect, const Samples *samples);
 
 /* A goal on a metric that counts only some cases says little unless this share of the cases counts. */
 #define EXPECTATION_CASES 0.9
 
 /* The share that a goal on this metric needs: EXPECTATION_CASES, or more for a maximum. */
 double expectation_cases(const char *metric);
-bool expectation_lacks_cases(const Expect *expect, double share);
 
 /* Returns the metric that gives this share; it lives as long as `samples`.  Returns NULL if the goal counts all cases,
  * or if another expectation for this variant and sweep point names the share. */
-const char *expectation_share(const Expect *expect, const Plan *plan, const Samples *samples, uint32_t variant,
-                              uint32_t point);
+const char *expectation_share(const Expect *expect, const Samples *samples, RowId row);
 
 /* Returns notes (char *) on expectations that are met without a proof or with too few cases, and on named metrics without
  * a value. */
@@ -76,7 +75,10 @@ char *expectation_unended_text(const Samples *samples, const Verdict *verdict);
 /* True if a value in this row is a lower bound, and the true one could miss the expectation. */
 bool expectation_rests_on_bound(const Expect *expect, const Samples *samples, RowId row);
 
-#define FROM_FAILURE "from the first failure on"
+/* Says which part of the stream a verdict is about: " in the worst 10 s", " in the whole stream", or "" if the results
+ * lead with the whole stream.  The text is interned. */
+const char *verdict_scope(const Samples *samples, const RowVerdict *verdict);
+
 #define ONLY_LOWER_BOUND "is only a lower bound, because the measurement ended first"
 
 /* True if the expectation judges the mean of a cost, which can differ from the pooled value in the tables. */

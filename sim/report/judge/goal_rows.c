@@ -35,23 +35,17 @@ bool goal_omits_publications(const Expect *goal, const Samples *samples, RowId r
     return absence_affects(samples, row.variant, row.point, metric);
 }
 
-static GoalRow judge_goal(const Plan *plan, guint index, const Samples *samples, RowId row)
+static GoalRow judge_goal(const Expect *goal, guint index, const Samples *samples, RowId row)
 {
-    const Expect *goal = plan->expects->pdata[index];
     Judgement judgement = goal_judge(goal, samples, row);
     RowVerdict verdict = judgement.verdict;
     if (isnan(verdict.observed.value))
-        return (GoalRow){ OUTCOME_NO_VALUE, true, index, .coverage = NAN };
+        return (GoalRow){ OUTCOME_NO_VALUE, true, .goal = index };
 
-    const char *share = expectation_share(goal, plan, samples, 0, 0); /* the same in all rows */
-    double coverage = share ? samples_named(samples, row.variant, row.point, share).value : NAN;
     GoalOutcome outcome = latency_keeps_growing(samples, row, goal->metric) ? OUTCOME_MET_SO_FAR : OUTCOME_MET;
     if (!verdict.holds)
         outcome = expectation_holds(&verdict.goal, verdict.judged.value) ? OUTCOME_UNENDED : OUTCOME_MISSED;
-    else if (expectation_lacks_cases(goal, coverage))
-        outcome = OUTCOME_MET_IN_PART;
-
-    return (GoalRow){ outcome, judgement.is_proven, outcome >= OUTCOME_MET_IN_PART ? index : 0, coverage,
+    return (GoalRow){ outcome, judgement.is_proven, verdict.holds ? 0 : index,
                       .rests_on_bound = judgement.rests_on_bound };
 }
 
@@ -83,17 +77,15 @@ void goal_rows_judge(const Plan *plan, Samples *samples)
     if (!goals->len || inventory_is_of_search(samples->db))
         return;
 
-    Plan without_claims = *plan;
-    without_claims.expects = goals;
     samples->goal_metrics = g_new0(const char *, goals->len + 1);
     for (guint goal = 0; goal < goals->len; goal++)
         samples->goal_metrics[goal] = g_intern_string(((const Expect *)goals->pdata[goal])->metric);
 
     samples->goal_rows = g_new(GoalRow, row_count(samples));
     FOR_ROWS (row, samples) {
-        GoalRow all = judge_goal(&without_claims, 0, samples, row);
+        GoalRow all = judge_goal(goals->pdata[0], 0, samples, row);
         for (guint goal = 1; goal < goals->len; goal++)
-            all = combine(all, judge_goal(&without_claims, goal, samples, row));
+            all = combine(all, judge_goal(goals->pdata[goal], goal, samples, row));
         for (guint goal = 0; goal < goals->len && !is_miss(&all); goal++)
             all.omits_publications |= goal_omits_publications(goals->pdata[goal], samples, row);
         samples->goal_rows[row_index(samples, row)] = all;

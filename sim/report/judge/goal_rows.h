@@ -7,8 +7,7 @@
 /* A row has the worst outcome of its goals, which is the last. */
 typedef enum {
     OUTCOME_MET,
-    OUTCOME_MET_SO_FAR,  /* by a latency that keeps growing under overload */
-    OUTCOME_MET_IN_PART, /* by a metric that counts too few of its cases */
+    OUTCOME_MET_SO_FAR, /* by a latency that keeps growing under overload */
     OUTCOME_NO_VALUE,
     OUTCOME_UNENDED, /* the value is within the limit, but its period has not ended */
     OUTCOME_MISSED,
@@ -17,8 +16,7 @@ typedef enum {
 typedef struct GoalRow {
     GoalOutcome outcome;
     bool is_proven;
-    guint goal;      /* index among the goals of that with this outcome; 0 for OUTCOME_MET and OUTCOME_MET_SO_FAR */
-    double coverage; /* for OUTCOME_MET_IN_PART: the share of the cases */
+    guint goal; /* index among the goals of that with this outcome; 0 for OUTCOME_MET and OUTCOME_MET_SO_FAR */
     bool omits_publications; /* the goals are met, and goal_omits_publications() holds for one */
     bool rests_on_bound;     /* as in Judgement, for some goal */
 } GoalRow;
@@ -38,5 +36,5 @@ static inline const GoalRow *goal_row(const Samples *samples, RowId row)
 
 static inline bool goals_are_met(const Samples *samples, RowId row)
 {
-    return goal_row(samples, row)->outcome <= OUTCOME_MET_IN_PART;
+    return goal_row(samples, row)->outcome <= OUTCOME_MET_SO_FAR;
 }

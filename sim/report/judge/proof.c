@@ -9,6 +9,7 @@
 #include "report/stored/validity.h"
 #include "report/judge/causes.h"
 #include "report/judge/comparison.h"
+#include "report/judge/goal_parts.h"
 #include "report/judge/more_runs.h"
 #include "report/judge/time_goal.h"
 #include "report/stored/estimator.h"
@@ -101,6 +102,8 @@ static double runs_for_rare_failure(const Expect *expect, const Samples *samples
 static Doubt doubt_of(const Expect *expect, const Samples *samples, const RowVerdict *verdict)
 {
     RowId row = verdict->row;
+    if (goal_lacks_windows(expect, samples, row))
+        return DOUBT_NO_WINDOWS;
     if (expectation_rests_on_bound(expect, samples, row))
         return DOUBT_BOUND;
     if (expect->against)
@@ -149,10 +152,7 @@ static void count_runs_for_share(Judgement *judgement, const Samples *samples, c
     if (!(trials > 0) || !has_minimum || goal->value >= 1 || !(share->low < goal->value))
         return;
 
-    RowId row = judgement->verdict.row;
-    Exposure exposure = judgement->verdict.is_of_share
-                            ? goal_share_exposure(judgement->expect, samples, row)
-                            : samples_exposure(samples, row.variant, row.point, goal->metric);
+    Exposure exposure = verdict_exposure(samples, &judgement->verdict);
     double needed = runs_needed_for(goal->metric, share, trials, &exposure, goal->value);
     judgement->runs_needed = fmax(needed, (double)share->count + 1);
 
@@ -167,9 +167,7 @@ static void weigh_chance(Judgement *judgement, const Samples *samples)
 {
     const RowVerdict *verdict = &judgement->verdict;
     const Expect *goal = &verdict->goal;
-    RowId row = verdict->row;
-    g_autoptr(GArray) runs =
-        verdict->is_of_share ? goal_shares(judgement->expect, samples, row) : samples_runs(samples, row, goal->metric);
+    g_autoptr(GArray) runs = verdict_runs(judgement->expect, samples, verdict);
     count_runs_for_share(judgement, samples, runs);
 
     Estimate seen = runs_estimate(goal->metric, runs, goal->pooled, NULL, samples->confidence);
@@ -180,10 +178,11 @@ static void weigh_chance(Judgement *judgement, const Samples *samples)
     judgement->is_too_close = verdict->holds && !are_too_few && !goal_interval_meets(goal, &seen);
 }
 
-Judgement goal_judge(const Expect *expect, const Samples *samples, RowId row)
+static Judgement judge_part(const Expect *goal, const Samples *samples, const RowVerdict *verdict)
 {
-    Judgement judgement = { .expect = expect, .verdict = expectation_in_row(expect, samples, row) };
-    const RowVerdict *verdict = &judgement.verdict;
+    const Expect *expect = verdict->is_of_cases ? &verdict->goal : goal;
+    RowId row = verdict->row;
+    Judgement judgement = { .expect = expect, .verdict = *verdict };
     if (!verdict->judged.count)
         return judgement;
 
@@ -204,9 +203,42 @@ Judgement goal_judge(const Expect *expect, const Samples *samples, RowId row)
     return judgement;
 }
 
+static bool is_graver(const Judgement *one, const Judgement *other)
+{
+    return one->doubt > other->doubt || (one->doubt == other->doubt && one->runs_needed > other->runs_needed);
+}
+
+/* One proven miss of a part is enough, but meeting the goal needs a proof of each. */
+Judgement goal_judge(const Expect *expect, const Samples *samples, RowId row)
+{
+    GoalParts parts = goal_parts(expect, samples, row);
+    const RowVerdict *worst = goal_parts_worst(expect, &parts);
+    Judgement deciding = judge_part(expect, samples, worst);
+
+    for (const RowVerdict *part = parts.list; part < parts.list + parts.count; part++) {
+        if (part == worst || part->holds != worst->holds)
+            continue;
+
+        Judgement own = judge_part(expect, samples, part);
+        if (worst->holds && is_graver(&own, &deciding))
+            deciding = own;
+        if (!worst->holds && own.is_proven) {
+            deciding.is_proven = true;
+            deciding.rests_on_bound = false;
+        }
+    }
+
+    /* The doubt can be about another part than the value that is quoted. */
+    deciding.expect = expect;
+    deciding.verdict.metric = worst->metric;
+    deciding.verdict.observed = worst->observed;
+    deciding.verdict.is_of_window = worst->is_of_window;
+    return deciding;
+}
+
 bool judgement_lacks_runs(const Judgement *judgement)
 {
-    return judgement->doubt != DOUBT_NONE && judgement->doubt != DOUBT_PENDING && judgement->doubt != DOUBT_BOUND;
+    return judgement->doubt != DOUBT_NONE && judgement->doubt < DOUBT_PENDING;
 }
 
 /* ---- all rows ---- */
@@ -236,8 +268,7 @@ void proof_judge(const Plan *plan, Samples *samples, GArray *verdicts)
             Judgement judgement = goal_judge(verdict->expect, samples, row);
             GoalNeed *need = &samples->goal_needs[row_index(samples, row)];
             need->is_met |= judgement.verdict.holds;
-            if (judgement.doubt > gravest.doubt ||
-                (judgement.doubt == gravest.doubt && judgement.runs_needed > gravest.runs_needed))
+            if (is_graver(&judgement, &gravest))
                 gravest = judgement;
             if (!verdict->holds || !judgement_lacks_runs(&judgement))
                 continue;
@@ -258,6 +289,8 @@ char *judgement_reason(const Judgement *judgement, bool names_runs_needed)
     const Expect *expect = judgement->expect;
     const Estimate *observed = &judgement->verdict.judged;
     const Expect *goal = &judgement->verdict.goal;
+    if (judgement->doubt == DOUBT_NO_WINDOWS)
+        return g_strdup("runs from before 2.2.0 lack the worst window; to repeat them, use `run --update`");
     if (judgement->doubt == DOUBT_BOUND)
         return g_strdup_printf("%s%s " ONLY_LOWER_BOUND, expect->metric, expect->against ? " of one variant" : "");
     if (judgement->doubt == DOUBT_PENDING)
@@ -274,7 +307,7 @@ char *judgement_reason(const Judgement *judgement, bool names_runs_needed)
         return g_strdup("so few runs may lack the timeout that moves a client to another server");
     if (judgement->runs_needed > 0)
         return delivery_support_text(observed, goal->value, names_runs_needed ? judgement->runs_needed : 0);
-    if (expectation_limits_maximum(expect))
+    if (expectation_limits_maximum(goal))
         return g_strdup("another run may well have a higher maximum");
 
     /* As in the tables, the interval ends at 0 if no run is negative, unless its part below 0 causes the doubt. */

@@ -20,7 +20,8 @@ typedef enum {
     DOUBT_MOVE,
     DOUBT_EQUAL_PAIRS,
     DOUBT_PENDING,
-    DOUBT_BOUND
+    DOUBT_BOUND,
+    DOUBT_NO_WINDOWS, /* the runs are from a release that did not measure the worst window */
 } Doubt;
 
 typedef struct {

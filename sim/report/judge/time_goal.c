@@ -5,6 +5,7 @@
 
 #include "core/declared.h"
 #include "core/metric_text.h"
+#include "report/interval/delivery_interval.h"
 #include "report/stored/validity.h"
 #include "report/judge/departures.h"
 #include "report/judge/survivor_bias.h"
@@ -15,13 +16,21 @@
 
 bool goal_limits_percentile(const Expect *goal)
 {
-    return (goal->op == EXPECT_LE || goal->op == EXPECT_LT) && !goal->against &&
-           metric_text(measure_find(goal->metric), METRIC_HISTOGRAM);
+    bool is_maximum = goal->op == EXPECT_LE || goal->op == EXPECT_LT || (goal->op == EXPECT_WITHIN && goal->value <= 0);
+    return is_maximum && !goal->against && metric_text(measure_find(goal->metric), METRIC_HISTOGRAM);
 }
 
 bool goal_counts_misses(const Expect *goal, const Samples *samples)
 {
     return goal_limits_percentile(goal) && times_are_stored(samples, goal->metric);
+}
+
+static const char *share_of(const char *percentile)
+{
+    const MetricCases *cases = metric_cases(measure_find(percentile));
+    if (!cases)
+        return WORK_COMPLETED;
+    return times_ratio(percentile) ?: measure_of_same_part(cases->share, percentile);
 }
 
 Expect goal_as_share(const Expect *goal)
@@ -30,25 +39,23 @@ Expect goal_as_share(const Expect *goal)
     if (!goal_limits_percentile(goal))
         return share;
 
-    const MetricName *declared = measure_find(goal->metric);
-    const MetricCases *cases = metric_cases(declared);
-    share.metric = (char *)g_intern_string(cases ? measure_of_same_part(cases->share, goal->metric) : WORK_COMPLETED);
+    share.metric = (char *)g_intern_string(share_of(goal->metric));
     share.pooled = true; /* like the percentile */
     share.op = EXPECT_GE;
-    share.value = percentile_level(declared);
+    share.value = percentile_level(measure_find(goal->metric));
     return share;
 }
 
 /* The longest time that is in time, in ms. */
 static double limit_of(const Expect *goal)
 {
-    return goal->op == EXPECT_LT ? goal->value - 1.0 / SIM_MS : goal->value;
+    return goal->op == EXPECT_LT ? goal->value - 1.0 / SIM_MS : goal_most(goal);
 }
 
-GArray *goal_shares(const Expect *goal, const Samples *samples, RowId row)
+GArray *goal_shares(const Expect *goal, const char *percentile, const Samples *samples, RowId row)
 {
-    const RowTimes *times = times_of_row(samples, row, goal->metric);
-    const char *ratio = goal_as_share(goal).metric;
+    const RowTimes *times = times_of_row(samples, row, percentile);
+    const char *ratio = share_of(percentile);
     GArray *shares = times_within(times, limit_of(goal));
 
     /* Without a ratio, only the whole row shows how many cases are missing. */
@@ -67,10 +74,10 @@ GArray *goal_shares(const Expect *goal, const Samples *samples, RowId row)
     return shares;
 }
 
-Exposure goal_share_exposure(const Expect *goal, const Samples *samples, RowId row)
+Exposure goal_share_exposure(const char *ratio, const Samples *samples, RowId row)
 {
     /* A ratio can be exact although the times are random. */
-    Exposure exposure = samples_exposure(samples, row.variant, row.point, goal_as_share(goal).metric);
+    Exposure exposure = samples_exposure(samples, row.variant, row.point, ratio);
     exposure.is_deterministic &= row_is_deterministic(samples, row.variant, row.point);
 
     exposure.shows_recovery = validity_shows_recovery(samples, row.variant, row.point);
@@ -79,12 +86,16 @@ Exposure goal_share_exposure(const Expect *goal, const Samples *samples, RowId r
 
 char *goal_share_text(const Expect *goal, const RowVerdict *verdict)
 {
-    if (!verdict->is_of_share || isnan(verdict->judged.value))
+    if (!(verdict->is_of_share || verdict->is_of_cases) || isnan(verdict->judged.value))
         return NULL;
 
     /* 98.97 % must not be printed as the 99 % that it misses. */
     g_autofree char *percent =
         digits_format("%.12g", 100 * expectation_rounded(&verdict->goal, verdict->judged.value, 3));
-    g_autofree char *limit = digits_format("%.12g", goal->value);
+    if (verdict->is_of_cases)
+        return g_strdup_printf("%s %% %s", percent,
+                               is_delivery_ratio(verdict->goal.metric) ? "arrive" : "of the observations count");
+
+    g_autofree char *limit = digits_format("%.12g", goal_most(goal));
     return g_strdup_printf("%s %% arrive %s %s ms", percent, goal->op == EXPECT_LT ? "in less than" : "within", limit);
 }

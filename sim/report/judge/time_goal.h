@@ -12,9 +12,11 @@ bool goal_counts_misses(const Expect *goal, const Samples *samples);
 /* Returns the minimum of the share, whose metric is the ratio of the cases; for other goals, a copy. */
 Expect goal_as_share(const Expect *goal);
 
-/* Returns a Sample for each run of the row, with its share in time.  Free the array. */
-GArray *goal_shares(const Expect *goal, const Samples *samples, RowId row);
-Exposure goal_share_exposure(const Expect *goal, const Samples *samples, RowId row);
+/* Returns a Sample for each run of the row, with its share in time among the cases of `percentile`.  That is the goal's
+ * metric, or the percentile of a window.  Free the array. */
+GArray *goal_shares(const Expect *goal, const char *percentile, const Samples *samples, RowId row);
+Exposure goal_share_exposure(const char *ratio, const Samples *samples, RowId row);
 
-/* Returns a text such as "90.4 % arrive within 400 ms"; NULL unless the verdict has a share in time.  Free it. */
+/* Returns a text such as "90.4 % arrive within 400 ms", or "30.5 % arrive" for a verdict on the cases.  Returns NULL if the
+ * verdict has no such share.  Free it. */
 char *goal_share_text(const Expect *goal, const RowVerdict *verdict);

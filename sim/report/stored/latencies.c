@@ -10,19 +10,36 @@
 #include "report/stored/unmeasured.h"
 #include "report/stored/work.h"
 
+#define LOSSIEST_LATENCY "latency_lossiest_p99_ms"
+
 /* Returns a percentile whose cases the ratio counts; NULL if there is none. */
 static const char *percentile_of(const char *ratio)
 {
-    if (g_str_equal(ratio, HEADLINE_SINCE))
+    if (g_str_equal(ratio, HEADLINE_WORST))
         return HEADLINE_LATENCY;
     if (g_str_equal(ratio, WORK_COMPLETED))
         return "completion_p50_ms";
     return g_str_equal(ratio, "delivery_ratio") ? "latency_p50_ms" : NULL;
 }
 
+static double time_to(const RowTimes *times, double share)
+{
+    double expected = sample_sums((const Sample *)(void *)times->cases->data, times->cases->len).denominator;
+    double level = share * (expected / pooled_times_count(times->pool));
+    return expected > 0 && level <= 1 + 1e-12 ? pooled_times_quantile(times->pool, level) : INFINITY;
+}
+
+/* Of the two worst windows, a row shows the one in which it takes longer to reach nearly all.  So neither its misses nor
+ * its delays hide behind the other window. */
 static const RowTimes *times_of_ratio(const Samples *samples, const char *ratio, RowId row)
 {
-    return times_of_row(samples, row, percentile_of(ratio));
+    const double nearly_all = 0.99;
+    const RowTimes *times = times_of_row(samples, row, percentile_of(ratio));
+    if (!g_str_equal(ratio, HEADLINE_WORST) || !headline_row_has_event(samples, row))
+        return times;
+
+    const RowTimes *lossiest = times_of_row(samples, row, LOSSIEST_LATENCY);
+    return lossiest->pool && time_to(lossiest, nearly_all) >= time_to(times, nearly_all) ? lossiest : times;
 }
 
 bool latencies_are_stored(const Samples *samples, const char *ratio)
@@ -53,13 +70,6 @@ GArray *latencies_within(const Samples *samples, const char *ratio, RowId row, S
 {
     const RowTimes *times = times_of_ratio(samples, ratio, row);
     return limit == SIM_NEVER ? g_array_copy(times->cases) : times_within(times, (double)limit / SIM_MS);
-}
-
-static double time_to(const RowTimes *times, double share)
-{
-    double expected = sample_sums((const Sample *)(void *)times->cases->data, times->cases->len).denominator;
-    double level = share * (expected / pooled_times_count(times->pool));
-    return expected > 0 && level <= 1 + 1e-12 ? pooled_times_quantile(times->pool, level) : INFINITY;
 }
 
 double latencies_time_to(const Samples *samples, const char *ratio, RowId row, double share)
@@ -122,20 +132,26 @@ Paired latencies_difference(const Samples *samples, const char *ratio, RowPair r
     return row_pair_subtract(samples, rows, ratio, runs, partners, false);
 }
 
-Paired percentile_race(const Samples *samples, const char *percentile, RowPair rows, double share)
+static Paired times_race(const Samples *samples, const char *ratio, RowPair rows, const RowTimes *own,
+                         const RowTimes *base, double share)
 {
-    const RowTimes *own = times_of_row(samples, rows.other, percentile);
-    const RowTimes *base = times_of_row(samples, rows.base, percentile);
     double earlier = fmin(time_to(own, share), time_to(base, share));
-
     g_autoptr(GArray) runs = tested_shares(own, base, earlier);
     g_autoptr(GArray) partners = tested_shares(base, own, earlier);
-    return row_pair_subtract(samples, rows, metric_cases(measure_find(percentile))->share, runs, partners, false);
+    return row_pair_subtract(samples, rows, ratio, runs, partners, false);
+}
+
+Paired percentile_race(const Samples *samples, const char *percentile, RowPair rows, double share)
+{
+    return times_race(samples, metric_cases(measure_find(percentile))->share, rows,
+                      times_of_row(samples, rows.other, percentile), times_of_row(samples, rows.base, percentile),
+                      share);
 }
 
 Paired latencies_race(const Samples *samples, const char *ratio, RowPair rows, double share)
 {
-    return percentile_race(samples, percentile_of(ratio), rows, share);
+    return times_race(samples, ratio, rows, times_of_ratio(samples, ratio, rows.other),
+                      times_of_ratio(samples, ratio, rows.base), share);
 }
 
 bool catch_ups_have_old_times(const Samples *samples)

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The share of the expected deliveries that arrive within a time, from the stored histogram of each run.
  *
- * `ratio` selects the deliveries: it is "delivery_ratio" or HEADLINE_SINCE, or WORK_COMPLETED for calls and messages. */
+ * `ratio` selects the deliveries: it is "delivery_ratio" or HEADLINE_WORST, or WORK_COMPLETED for calls and messages. */
 #pragma once
 #include "core/units.h"
 #include "report/stored/times.h"

@@ -31,11 +31,13 @@ static const char *histogram_of(const char *metric)
     return histogram ? measure_of_same_part(histogram, metric) : NULL;
 }
 
-/* Returns NULL if no ratio counts the cases of the metric. */
-static const char *ratio_of(const char *metric)
+const char *times_ratio(const char *metric)
 {
     const MetricCases *cases = metric_cases(measure_find(metric));
-    return cases && measure_is_built_in(cases->share) ? measure_of_same_part(cases->share, metric) : NULL;
+    const char *ratio = metric_text(measure_find(metric), METRIC_COUNTED_BY);
+    if (!ratio && cases)
+        ratio = cases->share;
+    return ratio && measure_is_built_in(ratio) ? measure_of_same_part(ratio, metric) : NULL;
 }
 
 SimTime row_deadline(const Samples *samples, RowId row)
@@ -138,9 +140,27 @@ static double longest_latency(const Samples *samples, RowId row, const char *met
     return isnan(longest) || !measure_is_built_in(LONGEST_LATENCY) ? INFINITY : longest;
 }
 
+/* Follows METRIC_ELSE_HISTOGRAMS.  A part with all publications has the windows of the whole run. */
+static RunTimes *find_other_times(const Samples *samples, const char *metric, guint row, uint32_t replication)
+{
+    const char *others = metric_text(measure_find(metric), METRIC_ELSE_HISTOGRAMS);
+    if (!others)
+        return NULL;
+
+    g_autofree char *whole = measure_base(metric);
+    g_autofree char *list = g_strjoin(",", histogram_of(whole), others, NULL);
+    g_auto(GStrv) names = g_strsplit(list, ",", -1);
+    RunTimes *found = NULL;
+    for (char **name = names; *name && !found; name++)
+        found = histograms_find(histograms_of(samples), measure_of_same_part(*name, metric), row, replication);
+    for (char **name = names; *name && !found; name++)
+        found = histograms_find(histograms_of(samples), *name, row, replication);
+    return found;
+}
+
 static RowTimes *row_times_new(const Samples *samples, RowId row, const char *metric, const char *histogram)
 {
-    const char *ratio = ratio_of(metric);
+    const char *ratio = times_ratio(metric);
     const char *counted = ratio ? ratio : metric;
     bool is_of_deliveries = ratio && is_delivery_ratio(ratio);
     g_autofree char *of_all = is_of_deliveries ? g_strdup(HISTOGRAM_LATENCY) : measure_base(histogram);
@@ -160,6 +180,9 @@ static RowTimes *row_times_new(const Samples *samples, RowId row, const char *me
 
         /* A part or phase that has all arrivals of its run needs no histogram of its own. */
         bool has_value = !isnan(samples_named_at(samples, row, metric, cases->replication));
+        if (!own && has_value)
+            own = find_other_times(samples, metric, index, cases->replication);
+
         double arrivals = own && is_of_deliveries ? run_times_count(own) : cases->numerator;
         if (is_of_deliveries && has_value) /* the ratio may count catch-ups too */
             arrivals = fmin(arrivals, run_times_count(all));
@@ -269,7 +292,7 @@ static GArray *percentiles_of_runs(const RowTimes *times, double level)
 
 static bool has_cases(const Samples *samples, const char *percentile)
 {
-    const char *ratio = ratio_of(percentile);
+    const char *ratio = times_ratio(percentile);
     return ratio && samples_find(samples->metrics, ratio) >= 0;
 }
 

@@ -13,6 +13,9 @@ typedef struct {
     bool has_other_cases; /* some histogram of calls or messages counts more or fewer cases than the ratio */
 } RowTimes;
 
+/* Returns the ratio that counts the cases of a percentile; NULL if there is none. */
+const char *times_ratio(const char *metric);
+
 /* `metric` has METRIC_HISTOGRAM, and may name a part.  The result lives until metrics are added. */
 const RowTimes *times_of_row(const Samples *samples, RowId row, const char *metric);
 

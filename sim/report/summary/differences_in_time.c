@@ -47,12 +47,9 @@ InTimeUse differences_need_in_time(const Samples *samples, const ComparedQuantit
 
 char *differences_in_time_heading(const InTime *in_time)
 {
-    const char *scope = "";
-    if (g_str_equal(in_time->ratio, HEADLINE_SINCE))
-        scope = ", from the first failure on";
-    else if (headline_fails_in_mid_stream(in_time->samples))
-        scope = ", all publications";
-    return g_strdup_printf("Deliveries that arrive in time%s (%%)", scope);
+    if (!g_str_equal(in_time->ratio, HEADLINE_WORST))
+        return g_strdup("Deliveries that arrive in time (%)");
+    return g_strdup_printf("Deliveries that arrive in time, %s (%%)", headline_window_words(in_time->samples));
 }
 
 static const InTimeRow *judged_row(const InTime *in_time, RowId row)

@@ -7,9 +7,9 @@
 #include "core/declared.h"
 #include "report/answer/series.h"
 #include "report/format/layout.h"
-#include "report/format/range.h"
 #include "report/interval/delivery_interval.h"
 #include "report/judge/flaw.h"
+#include "report/judge/goal_parts.h"
 #include "report/judge/goal_rows.h"
 #include "report/judge/proof.h"
 #include "report/judge/time_goal.h"
@@ -62,13 +62,6 @@ char *goal_value_text(const Expect *expect, double value, guint marks, Scale sca
                        NULL);
 }
 
-/* The metric that gives the share of the cases, or else the metric itself. */
-static const char *cases_of(const char *metric)
-{
-    const MetricCases *cases = metric_cases(measure_find(metric));
-    return cases ? cases->share : metric;
-}
-
 /* Other names, such as "completed", "messages" or "delivered within 1 s", take none. */
 static bool takes_article(const char *metric)
 {
@@ -94,11 +87,9 @@ static const char *difference_to_tables(const Samples *samples, const Expect *go
         return " (mean of the runs)";
     if (expectation_limits_maximum(goal))
         return " (all runs)";
-    if (expectation_from_failure(goal, samples))
-        return " (overall and " FROM_FAILURE ")";
-
-    g_autofree char *cases = measure_base(cases_of(goal->metric));
-    return g_str_equal(cases, "delivery_ratio") && headline_has_window(samples) ? " (all publications)" : "";
+    bool has_own_window =
+        g_str_has_prefix(goal->metric, HEADLINE_WORST) || g_str_has_prefix(goal->metric, HEADLINE_LATENCY);
+    return headline_has_window(samples) && !goal_has_windows(goal) && !has_own_window ? " (whole stream)" : "";
 }
 
 /* Such as "at least 99 %". */
@@ -149,32 +140,14 @@ static bool is_met(const Stretch *stretch)
     return goals_are_met(stretch->out->study->samples, series_row(stretch->out->series, stretch->first));
 }
 
-static void append_coverage(const Sentence *sentence, const Stretch *stretch)
-{
-    Range coverage = RANGE_EMPTY;
-    for (guint i = stretch->first; i < stretch->end; i++)
-        range_add(&coverage, verdict_at(stretch, i)->coverage);
-
-    const Scale percent = { 100, "%", false };
-    g_autofree char *low = value_text(coverage.min, percent);
-    g_autofree char *high = value_text(coverage.max, percent);
-    g_autofree char *range = g_str_equal(low, high) ? g_strdup(high) : g_strconcat(low, " to ", high, NULL);
-    if (is_delivery_ratio(cases_of(goal_at(sentence, verdict_at(stretch, stretch->first)->goal)->metric)))
-        g_string_append_printf(stretch->out->text, " only for the %s" NO_BREAK "%% that arrive", range);
-    else
-        g_string_append_printf(stretch->out->text, " only for %s" NO_BREAK "%% of the observations", range);
-}
-
 /* Appends what qualifies the verdict. */
-static void append_restriction(const Sentence *sentence, const Stretch *stretch)
+static void append_restriction(const Stretch *stretch)
 {
     GoalOutcome outcome = verdict_at(stretch, stretch->first)->outcome;
     if (outcome == OUTCOME_UNENDED)
         g_string_append(stretch->out->text, " because the value is still growing");
     if (outcome == OUTCOME_MET_SO_FAR)
         g_string_append(stretch->out->text, " with a latency that is still growing");
-    if (outcome == OUTCOME_MET_IN_PART)
-        append_coverage(sentence, stretch);
 }
 
 static RowVerdict goal_verdict_at(const Stretch *stretch, const Expect *goal, guint index)
@@ -182,32 +155,48 @@ static RowVerdict goal_verdict_at(const Stretch *stretch, const Expect *goal, gu
     return expectation_in_row(goal, stretch->out->study->samples, series_row(stretch->out->series, index));
 }
 
-/* True if the rows miss a limit on a percentile, so that the share in time says by how much. */
+/* True if the rows miss the goal by a share, which then says by how much. */
 static bool names_share(const Sentence *sentence, const Stretch *stretch)
 {
     const GoalRow *first = verdict_at(stretch, stretch->first);
-    return first->outcome == OUTCOME_MISSED && goal_counts_misses(goal_at(sentence, first->goal), sentence->samples);
+    RowVerdict verdict = goal_verdict_at(stretch, goal_at(sentence, first->goal), stretch->first);
+    return first->outcome == OUTCOME_MISSED && (verdict.is_of_share || verdict.is_of_cases);
 }
 
-static double distance_at(const Sentence *sentence, const Stretch *stretch, const Expect *goal, guint index)
+static double distance_at(const Stretch *stretch, const Expect *goal, guint index)
 {
     RowVerdict verdict = goal_verdict_at(stretch, goal, index);
-    return fabs(names_share(sentence, stretch) ? verdict.judged.value - verdict.goal.value
-                                               : verdict.observed.value - goal->value);
+    return fabs(verdict.holds ? verdict.observed.value - goal->value : verdict.judged.value - verdict.goal.value);
+}
+
+/* A value of the whole stream says so if the table shows a window that the goal does not judge. */
+static const char *scope_of(const Samples *samples, const Expect *goal, const RowVerdict *verdict)
+{
+    bool is_background =
+        goal_has_windows(goal) && !goal_uses_windows(goal, samples, verdict->row) && verdict->observed.count;
+    return verdict->is_of_window || is_background ? verdict_scope(samples, verdict) : "";
+}
+
+static char *verdict_value(const Sentence *sentence, guint goal, const RowVerdict *verdict)
+{
+    const Expect *expect = goal_at(sentence, goal);
+    double value = verdict->observed.value;
+    char *share = verdict->holds || isnan(value) ? NULL : goal_share_text(expect, verdict);
+    if (share)
+        return share;
+    if (verdict->lacks_receivers)
+        return g_strdup("no receiver is left");
+
+    guint marks = cell_beside_goal(sentence->samples, verdict->row.variant, verdict->row.point, verdict->metric).marks;
+    g_autofree char *number = goal_value_text(expect, value, marks, sentence->scales[goal]);
+    return isnan(value) ? g_steal_pointer(&number) : value_with_unit(number, sentence->scales[goal]);
 }
 
 static char *value_at(const Sentence *sentence, const Stretch *stretch, guint goal, guint index)
 {
-    const Expect *expect = goal_at(sentence, goal);
-    RowId row = series_row(stretch->out->series, index);
-    RowVerdict verdict = goal_verdict_at(stretch, expect, index);
-    if (names_share(sentence, stretch) && !isnan(verdict.judged.value))
-        return goal_share_text(expect, &verdict);
-
-    double value = verdict.observed.value;
-    guint marks = cell_beside_goal(sentence->samples, row.variant, row.point, verdict.metric).marks;
-    g_autofree char *number = goal_value_text(expect, value, marks, sentence->scales[goal]);
-    return isnan(value) ? g_steal_pointer(&number) : value_with_unit(number, sentence->scales[goal]);
+    RowVerdict verdict = goal_verdict_at(stretch, goal_at(sentence, goal), index);
+    g_autofree char *value = verdict_value(sentence, goal, &verdict);
+    return g_strconcat(value, scope_of(sentence->samples, goal_at(sentence, goal), &verdict), NULL);
 }
 
 /* Appends the value that is closest to the limit, with its place unless all rows print the same. */
@@ -220,7 +209,7 @@ static void append_closest_value(const Sentence *sentence, const Stretch *stretc
     for (guint i = stretch->first + 1; i < stretch->end; i++) {
         g_autofree char *own = value_at(sentence, stretch, goal, i);
         is_level &= g_str_equal(own, first);
-        if (distance_at(sentence, stretch, expect, i) < distance_at(sentence, stretch, expect, closest))
+        if (distance_at(stretch, expect, i) < distance_at(stretch, expect, closest))
             closest = i;
     }
 
@@ -262,7 +251,7 @@ static void append_stretch(const Sentence *sentence, const Stretch *stretch)
     g_string_append_printf(text, "%s%s", text->len ? "; " : "", is_met(stretch) ? "met" : "not met");
     if (is_met(stretch) || stretch->end - stretch->first < stretch->out->series->rows->len)
         series_append_stretch(stretch->out, stretch->first, stretch->end);
-    append_restriction(sentence, stretch);
+    append_restriction(stretch);
 
     bool is_clause = names_share(sentence, stretch) && stretch->out->series->rows->len == 1;
     const char *opening = is_clause ? ": " : " (";

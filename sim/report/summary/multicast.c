@@ -29,22 +29,36 @@ static void lead_with_answers(TableBuilder *builder)
 
 /* ---- the leading table ---- */
 
+/* Adds ", worst 10 s" between two texts, if the results lead with a window.  The result is interned. */
+static const char *in_window(const Samples *samples, const char *before, const char *after)
+{
+    bool has_window = headline_has_window(samples);
+    g_autofree char *text =
+        g_strconcat(before, has_window ? ", " : "", has_window ? headline_window_words(samples) : "", after, NULL);
+    return g_intern_string(text);
+}
+
 static void add_headline(TableBuilder *builder)
 {
-    const char *metric = headline_metric(builder->samples);
-    column_rename(builder_add(builder, metric, COLUMN_INTERVALS), NULL, "delivery ratio (%)");
+    const Samples *samples = builder->samples;
+    const char *metric = headline_metric(samples);
+    bool has_window = headline_has_window(samples);
+    column_rename(builder_add(builder, metric, COLUMN_INTERVALS), NULL, in_window(samples, "delivery ratio", " (%)"));
 
     SummaryColumn *counts = column_of_run_counts(builder->summary, metric);
     if (counts)
         g_ptr_array_add(builder->columns, counts);
-    if (headline_needs_during(builder->samples))
-        builder_add_named(builder, HEADLINE_DURING, NULL, "during the failure (%)");
+    if (has_window)
+        builder_add_named(builder, "delivery_ratio", NULL, "whole stream (%)");
+    if (headline_needs_end(samples))
+        builder_add_named(builder, HEADLINE_END, NULL, "at the end (%)");
 }
 
 static void add_latencies(TableBuilder *builder)
 {
     if (headline_has_window(builder->samples)) {
-        const char *heading = column_group(builder->summary, "latency p99", HEADLINE_LATENCY);
+        const char *heading =
+            column_group(builder->summary, in_window(builder->samples, "latency p99", ""), HEADLINE_LATENCY);
         builder_add_named(builder, HEADLINE_LATENCY, NULL, heading);
         return;
     }
@@ -89,8 +103,8 @@ static const char *main_caption(const Samples *samples)
     if (!headline_has_window(samples))
         return "Delivery ratio, latency and cost";
 
-    g_autofree char *caption = g_strdup_printf("Publications sent %s (first failure); costs of the whole stream",
-                                               headline_window_words(samples));
+    g_autofree char *caption =
+        g_strdup_printf("The %s of each run; costs of the whole stream", headline_window_words(samples));
     return g_intern_string(caption);
 }
 
@@ -215,10 +229,7 @@ static void add_part_table(TableBuilder *builder, const char *kind, guint minimu
     guint parts = add_part_columns(builder, headline_metric(samples), kind, "delivery ratio (%)");
     add_part_columns(builder, latency, kind, column_group(builder->summary, "latency, 99th percentile", latency));
 
-    g_autofree char *title = headline_has_window(samples)
-                                 ? g_strdup_printf("%s, publications sent %s", caption, headline_window_words(samples))
-                                 : g_strdup(caption);
-    note_omitted_parts(builder_end_table(builder, kind, g_intern_string(title)), parts);
+    note_omitted_parts(builder_end_table(builder, kind, in_window(samples, caption, "")), parts);
 }
 
 static void add_catch_up_table(TableBuilder *builder)

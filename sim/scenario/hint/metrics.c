@@ -204,6 +204,11 @@ char *metric_hint(const char *word, const GPtrArray *names)
     if (time_metric_hint(word))
         return g_strdup(time_metric_hint(word));
 
+    g_autofree char *whole = g_strndup(word, strcspn(word, "["));
+    const char *successor = metric_text(metric_in_table(retired_metrics, whole), METRIC_SUCCESSOR);
+    if (successor)
+        return g_strdup_printf("; runs no longer measure it, so write '%s%s'", successor, word + strlen(whole));
+
     char *of_quorum = quorum_hint(word);
     if (of_quorum)
         return of_quorum;
@@ -238,8 +243,9 @@ const MetricName *metric_check_of_run(const Keys *keys, const char *key, const c
 const MetricName *metric_check(const Keys *keys, const char *key, const char *name)
 {
     const MetricName *found = metric_find(name);
+    g_autofree char *whole = g_strndup(name, strcspn(name, "["));
     if (!found && faults_are_of_stored(keys_faults(keys)))
-        found = metric_in_table(retired_metrics, name);
+        found = metric_in_table(retired_metrics, whole);
     if (found)
         return found;
 

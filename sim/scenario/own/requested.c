@@ -10,7 +10,7 @@
 #include "core/suggest.h"
 #include "core/units.h"
 
-#define QUORUM_PATTERN "\\bquorum(_time)? *\\([^()]*\\)"
+#define QUORUM_PATTERN "\\bquorum(_time)?(_worst)? *\\([^()]*\\)"
 
 enum { PERCENT_DENOMINATOR = 1000000000 };
 
@@ -59,10 +59,36 @@ static const char *joined(const char *first, const char *second, const char *thi
     return g_intern_string(text);
 }
 
-static void quorum_declare(Quorum *quorum, const char *share)
+static void pair_declare(const MetricName *reached, const MetricName *time, const MetricText *needs)
 {
     static const MetricFact of_trials = { NULL, METRIC_OF_TRIALS };
-    static const MetricText needs = { NULL, METRIC_NEEDS, NEEDS_REQUEST };
+    MetricCases cases = { time->name, reached->name, 1,
+                          "The time to a quorum counts only the publications that got so far." };
+    declared_add(DECLARED_CASES, time, g_memdup2(&cases, sizeof cases));
+    declared_add(DECLARED_METRIC_FACT, reached, &of_trials);
+    declared_add(DECLARED_METRIC_TEXT, reached, needs);
+    declared_add(DECLARED_METRIC_TEXT, time, needs);
+}
+
+static MetricName in_worst_window(const MetricName *whole, const char *function, const char *share)
+{
+    MetricName worst = *whole;
+    worst.name = joined(function, share, ")");
+    worst.label = joined(whole->label, ", worst window", "");
+    worst.help = joined(whole->name, " of the window in which it is worst", "");
+    return worst;
+}
+
+static void window_declare(const MetricName *whole, const MetricName *worst)
+{
+    MetricText text = { NULL, METRIC_IN_WINDOWS, worst->name };
+    declared_add(DECLARED_METRIC_TEXT, whole, g_memdup2(&text, sizeof text));
+}
+
+static void quorum_declare(Quorum *quorum, const char *share)
+{
+    static const MetricText needs_request = { NULL, METRIC_NEEDS, NEEDS_REQUEST };
+    static const MetricText needs_event = { NULL, METRIC_NEEDS, "a failure in mid-stream, and " NEEDS_REQUEST };
     quorum->reached = (MetricName){
         joined("quorum(", share, ")"),
         "%",
@@ -80,13 +106,13 @@ static void quorum_declare(Quorum *quorum, const char *share)
         0,
         "mean time until a publication has reached this quorum; counts only publications that get that far"
     };
+    quorum->worst = in_worst_window(&quorum->reached, "quorum_worst(", share);
+    quorum->worst_time = in_worst_window(&quorum->time, "quorum_time_worst(", share);
 
-    MetricCases cases = { quorum->time.name, quorum->reached.name, 1,
-                          "The time to a quorum counts only the publications that got so far." };
-    declared_add(DECLARED_CASES, &quorum->time, g_memdup2(&cases, sizeof cases));
-    declared_add(DECLARED_METRIC_FACT, &quorum->reached, &of_trials);
-    declared_add(DECLARED_METRIC_TEXT, &quorum->reached, &needs);
-    declared_add(DECLARED_METRIC_TEXT, &quorum->time, &needs);
+    window_declare(&quorum->reached, &quorum->worst);
+    window_declare(&quorum->time, &quorum->worst_time);
+    pair_declare(&quorum->reached, &quorum->time, &needs_request);
+    pair_declare(&quorum->worst, &quorum->worst_time, &needs_event);
 }
 
 const Quorum *quorum_find(const char *call)
@@ -113,7 +139,14 @@ const Quorum *quorum_find(const char *call)
 static const MetricName *metric_of_call(const char *call)
 {
     const Quorum *quorum = quorum_find(call);
-    return !quorum ? NULL : g_str_has_prefix(call, "quorum_time") ? &quorum->time : &quorum->reached;
+    if (!quorum)
+        return NULL;
+
+    const MetricName *all[] = { &quorum->worst_time, &quorum->time, &quorum->worst };
+    for (size_t i = 0; i < G_N_ELEMENTS(all); i++)
+        if (strncmp(call, all[i]->name, strcspn(all[i]->name, "(")) == 0)
+            return all[i];
+    return &quorum->reached;
 }
 
 const MetricName *quorum_metric_find(const char *name)

@@ -9,9 +9,10 @@
 typedef struct {
     uint32_t numerator, denominator; /* the share of the members */
     MetricName reached, time;        /* quorum() and quorum_time() */
+    MetricName worst, worst_time;    /* quorum_worst() and quorum_time_worst() */
 } Quorum;
 
-/* Returns the quorum of either metric, in any spelling; NULL for other names.  It is never freed. */
+/* Returns the quorum of one of these metrics, in any spelling; NULL for other names.  It is never freed. */
 const Quorum *quorum_find(const char *call);
 const MetricName *quorum_metric_find(const char *name); /* needs the usual spelling */
 

@@ -7,6 +7,7 @@
 #include "core/declared.h"
 #include "core/metric_text.h"
 #include "core/units.h"
+#include "metric/built_in.h"
 #include "scenario/metrics.h"
 
 #define PERCENTILE "percentile"
@@ -142,6 +143,9 @@ bool histogram_has_times(const char *name)
     static GHashTable *histograms;
     if (!histograms) {
         g_autoptr(GPtrArray) declared = metrics_declared(true);
+        for (const MetricName *retired = retired_metrics; retired->name; retired++)
+            g_ptr_array_add(declared, (gpointer)retired);
+
         histograms = g_hash_table_new(g_str_hash, g_str_equal);
         for (guint i = 0; i < declared->len; i++) {
             const char *histogram = metric_text(declared->pdata[i], METRIC_HISTOGRAM);

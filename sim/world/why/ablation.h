@@ -204,7 +204,7 @@ int ablation_miss_cause(const Ablation *ablation, uint32_t publication, NodeId n
 /* Also fills `marks`, unless it is NULL. */
 Mechanisms mechanisms_classify(const Ablation *ablation, const MissMarks *marks);
 
-/* True if a cause can lead to the mechanism by which a run misses most deliveries, from the first failure on if it has any. */
+/* True if a cause can lead to the mechanism by which a run misses most deliveries. */
 bool mechanisms_suggest(const Mechanisms *mechanisms, int cause);
 
 /* memo.c: the parts of WhyMemo that only the ablation uses. */

@@ -3,7 +3,6 @@
 #include <string.h>
 
 #include "core/compare.h"
-#include "world/observe/measure/window.h"
 #include "world/why/ablation.h"
 #include "world/why/blame.h"
 
@@ -18,7 +17,6 @@ typedef struct {
     GHashTable *charged;       /* a set of CulpritEntry */
     GHashTable *pairs;         /* a set of Pair: which nodes miss something because of which culprit */
     const CulpritEntry **last; /* for each node: the culprit of its last miss */
-    const bool *eligible;      /* for each publication: it can serve as the example; NULL: all can */
 } Tally;
 
 typedef struct {
@@ -156,22 +154,8 @@ static void count_one(Attribution *attribution, Why *why, Tally *tally, uint32_t
         if (each)
             why->blames[v] = blame;
         blame_count(why, &blame);
-        if (!tally->eligible || tally->eligible[index])
-            tally_add(tally, &blame, index, v);
+        tally_add(tally, &blame, index, v);
     }
-}
-
-/* Marks the publications from the first failure on.  Returns NULL if these have no miss. */
-static bool *publications_in_window(const Ablation *ablation)
-{
-    if (!mechanisms_miss_in_window(&ablation->mechanisms))
-        return NULL;
-
-    const World *world = &ablation->real->world;
-    bool *inside = g_new0(bool, world->publication_count);
-    for (guint i = 0; i < world->publishing->due->len; i++)
-        inside[g_array_index(world->publishing->due, uint32_t, i)] = window_contains(world, publication_due(world, i));
-    return inside;
 }
 
 /* Returns the largest culprit that illustrates the main mechanism, or else the largest. */
@@ -193,8 +177,7 @@ void attribution_count(Attribution *attribution, Why *why, uint32_t *publication
     g_autoptr(GHashTable) pairs = g_hash_table_new_full(pair_hash, pair_equal, g_free, NULL);
     g_autofree const CulpritEntry **last = g_new0(const CulpritEntry *, world->nodes);
     bool is_example = attribution->ablation->question->scope == WHY_EXAMPLE;
-    g_autofree bool *eligible = is_example ? publications_in_window(attribution->ablation) : NULL;
-    Tally tally = { charged, pairs, last, eligible };
+    Tally tally = { charged, pairs, last };
 
     attribution_find_own(attribution);
     for (uint32_t i = 0; i < world->publication_count; i++)

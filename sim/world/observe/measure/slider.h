@@ -1,0 +1,32 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* A sliding window over a stream of publications, which keeps the worst positions.
+ *
+ * The stream is divided into steps, from its first publication on.  A window is WINDOW_STEPS consecutive steps, or a
+ * shorter stream as a whole.  The stream has several tracks, such as one for each node set, and each has its own worst
+ * windows.  Publications can be evaluated in any order, and the result does not depend on it. */
+#pragma once
+#include "metric/window.h"
+#include "world/observe/deliveries.h"
+
+enum { WINDOW_STEPS = 10 };
+
+typedef struct Slider Slider;
+
+/* `length` is that of a window; SIM_NEVER makes the whole stream one.  The slowest window of the tracks from
+ * `first_by_mean` on is that with the highest mean, whatever its 99th percentile. */
+Slider *slider_new(SimTime length, uint32_t tracks, uint32_t first_by_mean);
+void slider_free(Slider *slider);
+
+/* Announces a publication.  Call it in the order of the times at which they are due. */
+void slider_expect(Slider *slider, SimTime due);
+
+/* These three count an announced publication: begin, add its outcome to any of the tracks, and end. */
+void slider_begin(Slider *slider, SimTime due);
+void slider_add(Slider *slider, uint32_t track, const PublicationOutcome *outcome);
+void slider_end(Slider *slider);
+
+/* Call it once, after the last publication. */
+void slider_finish(Slider *slider);
+
+/* Sets the windows of *worst, whose histograms must be empty.  Sets `lacks_receivers` if the last publications had none. */
+void slider_read(const Slider *slider, uint32_t track, WorstWindows *worst);
