@@ -29,16 +29,30 @@ bool call_may_try_again(const RpcFuture *call)
 {
     const RpcPolicy *policy = &call->channel->policy;
     bool is_throttled = policy->budget && 2 * policy->budget->left <= policy->budget->most;
-    return call->attempt < MIN(policy->max_attempts, ATTEMPTS_MOST) && !is_throttled;
+    return call->attempt < policy->max_attempts && !is_throttled && !call->channel->totals->calls.is_livelocked;
 }
 
 /* ---- hedging ---- */
 
+RpcFuture *hedge_find(const RpcFuture *call, unsigned attempt)
+{
+    for (const GList *link = call->hedges.head; link; link = link->next) {
+        RpcFuture *hedge = link->data;
+        if (hedge->attempt == attempt)
+            return hedge;
+    }
+    return NULL;
+}
+
 bool hedge_has_tried(const RpcFuture *call, const RpcChannel *channel)
 {
-    for (unsigned i = 0; i < call->attempt; i++) {
-        bool has_no_server = channel->is_pooled && call->hedges[i] && !call->hedges[i]->sent;
-        if (call->tried[i] == channel && !has_no_server)
+    if (g_slist_find(call->tried, channel))
+        return true;
+
+    for (const GList *link = call->hedges.head; link; link = link->next) {
+        const RpcFuture *hedge = link->data;
+        bool has_no_server = channel->is_pooled && !hedge->sent;
+        if (hedge->channel == channel && !has_no_server)
             return true;
     }
     return false;
@@ -54,7 +68,7 @@ RpcChannel *hedge_successor(const RpcFuture *call, const RpcChannel *channel, co
 
 static RpcChannel *next_channel(const RpcFuture *call)
 {
-    RpcChannel *last = call->tried[call->attempt - 1];
+    RpcChannel *last = call->latest;
     if (channel_successor(last))
         return hedge_successor(call, last, last);
     return last->balancer ? last->balancer->channels[balancer_choose(last->balancer, call)] : last;
@@ -75,10 +89,11 @@ static void hedge_start(RpcFuture *call, RpcChannel *channel)
     g_queue_push_tail_link(&channel->calls, &hedge->link);
     balancer_update(channel);
 
-    g_assert(call->attempt < ATTEMPTS_MOST);
+    hedge->hedge_link.data = hedge;
+    g_queue_push_tail_link(&call->hedges, &hedge->hedge_link);
     channel->totals->calls.retries += call->attempt > 0;
-    call->tried[call->attempt] = channel;
-    call->hedges[call->attempt++] = hedge;
+    call->latest = channel;
+    call->attempt++;
     call_attempt(hedge);
 }
 
@@ -99,34 +114,52 @@ void hedges_begin(RpcFuture *call)
 
 static void hedge_end(RpcFuture *hedge)
 {
-    hedge->call->hedges[hedge->attempt - 1] = NULL;
+    RpcFuture *call = hedge->call;
+    g_queue_unlink(&call->hedges, &hedge->hedge_link);
+    if (!g_slist_find(call->tried, hedge->channel))
+        call->tried = g_slist_prepend(call->tried, hedge->channel);
+
     call_detach(hedge);
     slots_release(&hedge->rpc->futures, &hedge->item);
+}
+
+static void replacement_due(void *subject)
+{
+    RpcFuture *call = subject;
+    call->next_hedge = 0;
+    hedge_start(call, next_channel(call));
 }
 
 bool hedge_replace(RpcFuture *hedge)
 {
     RpcFuture *call = hedge->call;
-    if (call_may_try_again(call)) {
-        RpcChannel *channel = next_channel(call);
+    Ipc *ipc = call->rpc->ipc;
+    if (!call_may_try_again(call)) {
+        bool has_others = call->hedges.length > 1;
+        if (has_others)
+            hedge_end(hedge);
+        return has_others;
+    }
+
+    /* An attempt that fails at once calls this function again, so a long series continues in an event of its own. */
+    enum { MAX_NESTED = 5 };
+    if (call->instant_attempts >= MAX_NESTED && call->attempted == ipc_now(ipc)) {
         hedge_end(hedge);
-        hedge_start(call, channel);
+        ipc_cancel(ipc, &call->next_hedge);
+        call->next_hedge = ipc_after(ipc, call->channel->host, 0, replacement_due, call);
         return true;
     }
 
-    for (unsigned i = 0; i < call->attempt; i++) {
-        if (call->hedges[i] && call->hedges[i] != hedge) {
-            hedge_end(hedge);
-            return true;
-        }
-    }
-    return false;
+    RpcChannel *channel = next_channel(call);
+    hedge_end(hedge);
+    hedge_start(call, channel);
+    return true;
 }
 
 void hedges_end(RpcFuture *call)
 {
     ipc_cancel(call->rpc->ipc, &call->next_hedge);
-    for (unsigned i = 0; i < call->attempt; i++)
-        if (call->hedges[i])
-            hedge_end(call->hedges[i]);
+    while (call->hedges.head)
+        hedge_end(call->hedges.head->data);
+    g_slist_free(g_steal_pointer(&call->tried));
 }

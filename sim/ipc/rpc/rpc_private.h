@@ -52,7 +52,6 @@ typedef struct { uint64_t call; const Process *client; Address server; } Logged;
 
 /* ---- client ---- */
 
-enum { ATTEMPTS_MOST = 5 };                 /* limit for max_attempts, as in gRPC */
 enum { POOL_WAITING_ROOM = 0 };             /* calls wait at this server of a pool while none is connected */
 
 typedef enum { CHANNEL_IDLE, CHANNEL_CONNECTING, CHANNEL_READY, CHANNEL_FAILED } ChannelState;
@@ -93,6 +92,8 @@ struct RpcFuture {
     RpcRequest request;
     unsigned attempt;           /* number of the current attempt, from 1 */
     unsigned abandoned;         /* answers to this many attempts, from the first on, are ignored */
+    SimTime attempted;          /* start of the last attempt */
+    unsigned instant_attempts;  /* number of attempts that began at that time */
     bool sent;                  /* true if the call was sent in the current attempt */
     RpcStatus status;
     IpcMessage *reply;
@@ -102,8 +103,10 @@ struct RpcFuture {
 
     RpcFuture *call;            /* of an attempt of a hedged call: that call; else NULL */
     bool is_hedged;             /* then only its `hedges` are sent */
-    RpcFuture *hedges[ATTEMPTS_MOST];   /* its attempts in their order; NULL: it has ended */
-    RpcChannel *tried[ATTEMPTS_MOST];   /* their channels, also after they have ended */
+    GQueue hedges;              /* its open attempts, oldest first */
+    GList hedge_link;           /* links them */
+    GSList *tried;              /* the channels at which its attempts have ended, each once */
+    RpcChannel *latest;         /* the channel of its last attempt */
     IpcTimer next_hedge;
 };
 
@@ -211,6 +214,7 @@ void budget_count(const RpcChannel *channel, bool has_succeeded);       /* call 
 bool call_may_try_again(const RpcFuture *call);         /* it has attempts left, and the budget allows one */
 void hedges_begin(RpcFuture *call);
 void hedges_end(RpcFuture *call);
+RpcFuture *hedge_find(const RpcFuture *call, unsigned attempt);         /* from 1; NULL: that attempt has ended */
 bool hedge_has_tried(const RpcFuture *call, const RpcChannel *channel);
 /* Like channel_successor(), but passes over the servers that `call` has tried, if there is another one before `end`. */
 RpcChannel *hedge_successor(const RpcFuture *call, const RpcChannel *channel, const RpcChannel *end);

@@ -424,7 +424,7 @@ static void rpc_15(void)
 {
     static const struct { RpcStatus status; unsigned fails, max, executed; RpcStatus ends; } rows[] = {
         { RPC_UNAVAILABLE, 2, 4, 3, RPC_OK }, { RPC_NOT_FOUND, 2, 4, 1, RPC_NOT_FOUND },
-        { RPC_UNAVAILABLE, 9, 4, 4, RPC_UNAVAILABLE }, { RPC_UNAVAILABLE, 9, 8, 5, RPC_UNAVAILABLE },
+        { RPC_UNAVAILABLE, 9, 4, 4, RPC_UNAVAILABLE }, { RPC_UNAVAILABLE, 9, 8, 8, RPC_UNAVAILABLE },
     };
     for (size_t i = 0; i < G_N_ELEMENTS(rows); i++) {
         Service service = a_service(RPC_STREAM, RPC_MAYBE, 0);
