@@ -79,6 +79,9 @@ const KindSynonyms kind_synonyms[] = {
     { 0 }
 };
 
+#define DEAD_LETTER_WORDS "dead-letter dead-letters dead-letter-queue dlq"
+#define VISIBILITY_WORDS "visibility ack-deadline ack-wait lock-duration"
+
 const KeySynonyms key_synonyms[] = {
     { NULL, NULL, "at", "time start when from after begin start-time" },
     { NULL, NULL, "until", "end stop to heal heal-at end-time" },
@@ -198,8 +201,15 @@ const KeySynonyms key_synonyms[] = {
     { "failure", "correlated", "downtime", "recover-after" },
     { "failure", "flap", "down", "recover-after" },
     { "producer", NULL, "arrivals", "rate load" },
+    { "producer", NULL, "poison", "poison-message poison-messages poison-pill poison-rate malformed bad-messages" },
+    { "consumer", NULL, "on-poison", "crash-loop on-error on-failure" },
+    { "amqp-queue", NULL, "delivery-limit",
+      "x-delivery-limit max-deliveries max-deliver redelivery redelivery-limit quorum-queue " DEAD_LETTER_WORDS },
+    { "amqp-queue", NULL, "dead-letter-exchange", "dlx " DEAD_LETTER_WORDS },
+    { "queue", NULL, "backout-threshold", "delivery-limit max-deliveries max-receive-count redrive " DEAD_LETTER_WORDS },
+    { "queue", NULL, "visibility-timeout", "sqs " VISIBILITY_WORDS },
     { "rpc-client", NULL, "arrivals", "rate load" },
-    { "rpc-client", NULL, "max-attempts", "attempts retries max-retries tries" },
+    { "rpc-client", NULL, "max-attempts", "attempts retries max-retries tries retry-forever" },
     { "rpc-client", NULL, "attempt-timeout", "per-try-timeout try-timeout" },
     { "rpc-client", NULL, "hedge-after", "hedge hedged hedging hedged-calls hedging-delay hedge-delay backup-request" },
     { "rpc-client", NULL, "retry-tokens", "retry-budget retry-throttling max-tokens" },
@@ -272,10 +282,9 @@ const MetricSynonyms metric_synonyms[] = {
     { 0 }
 };
 
-#define NO_VISIBILITY_TIMEOUT \
-    "a visibility timeout is not simulated: a message stays with its consumer until that one rejects it or " \
-    "disconnects.  In [broker], 'ack-timeout' closes the consumer's channel instead", \
-    "visibility-timeout visibility ack-deadline ack-wait lock-duration"
+#define VISIBILITY_ADVICE \
+    "set 'visibility-timeout' in a [queue]; in [broker], 'ack-timeout' closes the consumer's channel instead", \
+    "visibility-timeout " VISIBILITY_WORDS
 
 #define RETRIES_PER_HOP "to retry each hop, set over = rpc; 'over-retry' is the interval, and 'over-deadline' ends the retries"
 #define RETRY_WORDS "retries retry max-retries attempts max-attempts tries"
@@ -349,11 +358,8 @@ const WordAdvice word_advice[] = {
       "[rpc-client]", "calls nested nested-calls downstream depends-on backend" },
     { "rpc-client", NULL, "the ejection of servers is not simulated; spread = least-request avoids slow and dead ones, "
       "and 'retry-tokens' limits the retries", "ejection outlier outlier-detection circuit-breaker circuit-breaking" },
-    { "amqp-queue", NULL, "a limit on the deliveries of a message is not simulated; [queue] and [mq-queue] have "
-      "'backout-threshold'", "delivery-limit poison poison-message redelivery max-deliveries" },
-    { "queue", NULL, NO_VISIBILITY_TIMEOUT },
-    { "amqp-queue", NULL, NO_VISIBILITY_TIMEOUT },
-    { "consumer", NULL, NO_VISIBILITY_TIMEOUT },
+    { "amqp-queue", NULL, VISIBILITY_ADVICE },
+    { "consumer", NULL, VISIBILITY_ADVICE },
 
     { "socket-client", NULL, "for several messages on a connection, write for example send = 20 * 100 B; for several "
       "connections, set 'connections'", "count messages" },

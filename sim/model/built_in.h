@@ -6,6 +6,12 @@
 /* For check(): true if stored results are repeated.  An error that their version did not have must not refuse them. */
 bool model_is_stored(const ModelCheck *check);
 
+/* For check(): true if `name` is a [queue] with a visibility timeout. */
+bool queue_section_times_out(const ModelCheck *check, const char *name);
+
+/* For check(): true if one of the processes in the list `names` lacks the key `restart`. */
+bool processes_lack_restart(const ModelCheck *check, const char *names);
+
 /* For build() in the run without failures and loss: returns the result of build() for this section in the real run, which
  * has ended.  Returns NULL in the real run. */
 const void *model_with_failures(const ModelScope *scope);

@@ -19,8 +19,7 @@ for mechanism, names, keys in (
         ("paused before the connection", ("rpc-client",), None),
         ("compact digests", ("gossip",), None),
         ("choice among the live members", ("gossip",), None),
-        ("visibility timeout", ("queue", "visibility-timeout", "visibility timeout"),
-         "[queue q] node = 0; visibility-timeout = 1 min"),
+        ("extension of a visibility timeout", ("queue",), None),
         ("wait before a request", ("tree", "nack-delay"), "[protocol] kind = tree; recover = yes; nack-delay = 33 ms"),
         ("count of link transmissions", ("messages", "unicast", "stress_mean", "link transmissions"), None),
         ("Nagle's algorithm", ("socket-client", "socket-server", "nagle", "TCP_NODELAY"), None)):

@@ -21,6 +21,7 @@ typedef struct {
     CONSUMER("r", "s", source) CONSUMER("t", "m", source) "producer.q.priority=5;producer.q.size=300 B;"
 #define STOP(kind, target) "failure.s.kind=" kind ";failure.s.target=" target ";failure.s.at=2 s;failure.s.until=4 s"
 #define REJECTS "consumer.r.reject-rate=70 %;consumer.r.requeue=yes;consumer.r.ack=uow"
+#define POISON "producer.p.poison=30 %;consumer.r.requeue=yes;consumer.r.ack=manual;consumer.t.ack=manual"
 #define SOCKETS(a, b) "zmq.a.type=" a ";zmq.b.type=" b
 
 static const Outline outlines[] = {
@@ -34,7 +35,7 @@ static const Outline outlines[] = {
         "amqp-queue.b.q.dead-letter-exchange=b;amqp-queue.b.q.max-length=2|amqp-queue.b.q.auto-delete=yes",
         "consumer.r.mode=push;consumer.t.mode=push;consumer.r.ack=manual;consumer.t.ack=manual;consumer.r.prefetch=1;"
         "consumer.t.prefetch=1",
-        "producer.p.persistent=yes|" REJECTS } },
+        "producer.p.persistent=yes|" REJECTS "|" POISON } },
     { "qmgr mq-queue channel",
       TRAFFIC(
           "R@A",
@@ -48,7 +49,8 @@ static const Outline outlines[] = {
         "producer.p.persistent=yes|qmgr.A.node=0" } },
     { "process producer consumer queue",
       TRAFFIC("q", "q") "queue.q.node=0",
-      { "queue.d.node=0;queue.q.backout-queue=d;queue.q.backout-threshold=1;" REJECTS, "producer.p.persistent=yes" } },
+      { "queue.d.node=0;queue.q.backout-queue=d;queue.q.backout-threshold=1;" REJECTS, "producer.p.persistent=yes",
+        POISON "|" POISON ";queue.q.visibility-timeout=300 ms" } },
     { "process rpc rpc-client",
       "rpc.a.server=s;rpc.a.service-time=700 ms;rpc-client.x.processes=c;rpc-client.x.rpc=a;rpc-client.x.calls=6;"
       "rpc-client.x.arrivals=100 ms;rpc-client.y.processes=m;rpc-client.y.rpc=a;rpc-client.y.calls=6;"

@@ -118,8 +118,9 @@ shows 0 '^ *delivery_ratio, a metric' "explain finds a metric by its words" "$BA
 shows 0 '^  bytes_per_byte, a metric' "and by a synonym" "$BANYAN" explain overhead
 shows 0 '^  session, a key of the failure churn' "explain finds a key by a synonym" "$BANYAN" explain uptime
 shows 0 '^  mesh-pull \(protocol\)' "and a kind" "$BANYAN" explain swarm
-for word in delivery-limit poison redelivery; do
-    shows 0 backout-threshold "explain knows '$word'" "$BANYAN" explain "$word"
+for pair in redelivery:delivery-limit 'dead letter:delivery-limit' maxReceiveCount:backout-threshold \
+    SQS:visibility-timeout 'poison pill:poison' 'crash loop:on-poison' 'retry forever:max-attempts'; do
+    shows 0 "^  ${pair#*:}[ ,]" "explain knows '${pair%:*}'" "$BANYAN" explain "${pair%:*}"
 done
 for word in ejection outlier 'circuit breaker'; do
     shows 0 'not simulated' "explain knows '$word'" "$BANYAN" explain "$word"

@@ -122,20 +122,20 @@ const Scenario *shortfall_scenario(const Plan *plan, const ShortfallRow *row)
     return plan->scenarios[row->variant * plan->point_count + row->point];
 }
 
-/* Appends an Edit for each limit at which a section has refused items. */
-static void add_reached_limits(const Shortfall *shortfall, const ShortfallRow *row, const Part *section,
-                               GArray *removals)
+/* Appends an Edit for each key of a section that has acted: a limit at which it has refused items, or another cause. */
+static void add_acting_keys(const Shortfall *shortfall, const ShortfallRow *row, const Part *section, GArray *removals)
 {
     const Variant *kind;
     for (const MetricName *metric = model_of(section->variant->name, &kind)->metrics; metric && metric->name;
          metric++) {
-        const char *key = metric_text(metric, METRIC_REFUSED_AT);
+        const char *limit = metric_text(metric, METRIC_REFUSED_AT);
+        const char *key = limit ? limit : metric_text(metric, METRIC_CAUSED_BY);
         if (key && params_find(kind->params, key) && shortfall_count(shortfall, row, metric->name, section->name) > 0)
-            g_array_append_vals(removals, &(Edit){ kind->name, section->name, key, "0", false }, 1);
+            g_array_append_vals(removals, &(Edit){ kind->name, section->name, key, limit ? "0" : NULL, false }, 1);
     }
 }
 
-/* Returns an Edit for each failure, each loss and each limit that was reached. */
+/* Returns an Edit for each failure, each loss and each key that has acted. */
 static GArray *removals_of(const Shortfall *shortfall, const ShortfallRow *row)
 {
     const Scenario *scenario = shortfall_scenario(shortfall->plan, row);
@@ -147,7 +147,7 @@ static GArray *removals_of(const Shortfall *shortfall, const ShortfallRow *row)
 
     suspect_add_losses(scenario, removals);
     for (guint i = 0; i < scenario->models->len; i++)
-        add_reached_limits(shortfall, row, scenario->models->pdata[i], removals);
+        add_acting_keys(shortfall, row, scenario->models->pdata[i], removals);
     return removals;
 }
 

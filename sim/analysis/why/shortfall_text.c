@@ -46,9 +46,10 @@ static char *trial_label(const ShortfallTrial *trial)
     if (trial->removed->len != 1)
         return g_strdup(trial->removed->len ? "without all of these" : "no change");
 
-    g_autofree char *title = suspect_title(&g_array_index(trial->removed, Edit, 0));
+    const Edit *removal = &g_array_index(trial->removed, Edit, 0);
+    g_autofree char *title = suspect_title(removal);
     const Variant *kind;
-    bool is_limit = model_of(g_array_index(trial->removed, Edit, 0).section, &kind) != NULL;
+    bool is_limit = removal->value && model_of(removal->section, &kind);
     return g_strconcat("without ", title, is_limit ? " (the queue was full)" : NULL, NULL);
 }
 
@@ -151,6 +152,26 @@ static void add_server_queues(Document *document, const Shortfall *shortfall, co
     }
 }
 
+static void add_poison_loops(Document *document, const Shortfall *shortfall, const ShortfallRow *row)
+{
+    const GPtrArray *sections = shortfall_scenario(shortfall->plan, row)->models;
+    for (guint i = 0; i < sections->len; i++) {
+        const Part *section = sections->pdata[i];
+        double loops = shortfall_count(shortfall, row, "consumer_poison_loops", section->name);
+        if (!g_str_equal(section->variant->name, "consumer") || !(loops > 0))
+            continue;
+
+        g_autofree char *times =
+            mean_count_text(shortfall_count(shortfall, row, "consumer_poison_failures", section->name));
+        document_paragraph(
+            document,
+            "Poison messages come back to [consumer %s] in a loop that nothing limits; it failed on them "
+            "%s times. To end the loop, set delivery-limit in an [amqp-queue], or backout-threshold in "
+            "another queue. Neither limits a cycle of dead letters.",
+            section->name, times);
+    }
+}
+
 static char *completed_text(const ShortfallTrial *trial, guint sender)
 {
     if (trial->problem)
@@ -201,6 +222,7 @@ static void add_incomplete(Document *document, const Shortfall *shortfall, const
     add_drops(document, shortfall, row);
     add_packets(document, shortfall, row);
     add_server_queues(document, shortfall, row);
+    add_poison_loops(document, shortfall, row);
     add_trials(document, shortfall, row);
 }
 

@@ -128,6 +128,8 @@ static const struct { const char *event, *words; bool with_reason; } notes[] = {
     { "mq.break", "channel broken", true },                { "mq.indoubt", "batch in doubt", false },
     { "mq.resolve", "resolved by", true },                 { "mq.batch.backout", "batch backed out", false },
     { "zmq.drop", "dropped", true },                       { "stream.discard", "discarded: no connection", false },
+    { "q.timeout", "visibility timeout", false },          { "amqp.limit", "dropped: delivery limit reached", false },
+    { "consumer.poison", "poison message", false },
 };
 
 /* Returns the text that the chart shows for an event, such as "queue full"; NULL if it shows none. */

@@ -50,6 +50,7 @@ typedef struct {
     SimTime expires;                                /* time after which an unused queue is deleted; -1: never */
     int64_t max_length;                             /* maximum number of waiting messages; -1: no limit */
     int64_t max_bytes;                              /* maximum total size of waiting messages; -1: no limit */
+    int64_t delivery_limit;                         /* how often a message may return to the queue; -1: no limit */
     AmqpOverflow overflow;
     const char *dead_exchange;                      /* dead-letter exchange; NULL: none */
     const char *dead_key;                           /* routing key of dead letters; NULL: the original key */
@@ -76,7 +77,7 @@ typedef struct {
 /* State of a queue: number of waiting messages, of delivered but unacknowledged messages, and of consumers. */
 typedef struct { uint32_t ready, unacked, consumers; } AmqpQueueState;
 
-typedef enum { AMQP_REJECTED, AMQP_EXPIRED, AMQP_MAXLEN } AmqpDeathReason;
+typedef enum { AMQP_REJECTED, AMQP_EXPIRED, AMQP_MAXLEN, AMQP_DELIVERY_LIMIT } AmqpDeathReason;
 extern const char *const amqp_death_names[];
 /* One record in the history of a dead letter (header x-death).  The message was published to `exchange` with the
  * routing key `key`.  Then `queue` removed it `count` times for `reason`. */

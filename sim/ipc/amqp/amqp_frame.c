@@ -3,8 +3,9 @@
 
 #include <string.h>
 
-const char *const amqp_death_names[] = { "rejected", "expired", "maxlen", NULL };
-const AmqpQueueSettings amqp_queue_defaults = { .message_ttl = -1, .expires = -1, .max_length = -1, .max_bytes = -1 };
+const char *const amqp_death_names[] = { "rejected", "expired", "maxlen", "delivery-limit", NULL };
+const AmqpQueueSettings amqp_queue_defaults = { .message_ttl = -1, .expires = -1, .max_length = -1, .max_bytes = -1,
+                                                .delivery_limit = -1 };
 
 /* ---- publications ---- */
 

@@ -104,6 +104,7 @@ void broker_start(Broker *broker)
     listen(broker);
     for (guint i = 0; i < broker->queues->len; i++) {
         broker_queue_used(broker->queues->pdata[i]);
+        broker_queue_apply_limit(broker->queues->pdata[i]);
         broker_queue_trim(broker->queues->pdata[i]);
     }
     ipc_tell(broker->ipc, &(IpcEvent){ .event = "amqp.started", .node = broker->host, .object = broker->name });
@@ -171,6 +172,17 @@ uint32_t broker_depth_max(const Broker *broker, const char *name)
         if (g_str_equal(queue->end.name, name)) deepest = MAX(deepest, queue->deepest);
     }
     return deepest;
+}
+
+uint64_t broker_over_limit(const Broker *broker, const char *name)
+{
+    uint64_t removed = 0;
+    for (guint i = 0; i < broker->all_queues->len; i++) {
+        const BrokerQueue *queue = broker->all_queues->pdata[i];
+        if (g_str_equal(queue->end.name, name))
+            removed += queue->over_limit;
+    }
+    return removed;
 }
 
 void broker_count(Broker *broker)

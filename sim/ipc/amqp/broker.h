@@ -58,3 +58,6 @@ BrokerTimeouts broker_timeouts(const Broker *broker);
 bool broker_queue_state(const Broker *broker, const char *queue, AmqpQueueState *state);
 /* Returns the maximum number of waiting messages so far in a queue of this name, even a deleted one. */
 uint32_t broker_depth_max(const Broker *broker, const char *queue);
+
+/* Returns how many messages the delivery limit has removed from the queues of this name. */
+uint64_t broker_over_limit(const Broker *broker, const char *name);

@@ -184,16 +184,20 @@ static void settle_all(BrokerChannel *channel, uint64_t first, uint64_t last, bo
  * `consumer` is NULL, requeues the messages that belong to no consumer. */
 static void requeue_of(BrokerChannel *channel, const Consumer *consumer, uint64_t first, uint64_t last)
 {
+    uint64_t first_return = channel->broker->next_return;
+    channel->broker->next_return += last + 1 - first;
+
     g_autoptr(GPtrArray) queues = g_ptr_array_new();
     for (uint64_t tag = last; tag >= first && tag > 0; tag--) {
         Queued *entry = unacked(channel, tag);
         if (!entry || entry->consumer != consumer) continue;
         BrokerQueue *queue = entry->queue;
         forget(channel, tag, entry);
-        broker_queue_put_back(entry);
+        broker_queue_put_back(entry, first_return + tag - first);
         if (!queues->len || queues->pdata[queues->len - 1] != queue) g_ptr_array_add(queues, queue);
     }
     for (guint i = 0; i < queues->len; i++) {
+        broker_queue_apply_limit(queues->pdata[i]);
         broker_queue_trim(queues->pdata[i]);
         broker_queue_pump(queues->pdata[i]);
     }

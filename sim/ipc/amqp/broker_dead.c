@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Dead-lettering: messages that were rejected, have expired, or do not fit in a full queue are published to another
- * exchange.
+/* Dead-lettering: messages that were rejected, have expired, have come back too often, or do not fit in a full queue are
+ * published to another exchange.
  *
  * This happens at the end of the current event, because two queues that dead-letter to each
  * other would otherwise call each other recursively. */

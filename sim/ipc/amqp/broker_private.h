@@ -38,7 +38,8 @@ struct Queued {
     BrokerQueue *queue;
     Confirm *confirm;                   /* confirm that waits for the disk write; NULL: none */
     Write *write;
-    uint64_t position;                  /* number of the message in its queue, in order of arrival */
+    uint64_t position;                  /* number of the message in its queue, in order of delivery */
+    uint32_t returns;                   /* number of times that it has come back from a consumer */
     SimTime expires;                    /* expiry time; -1: never */
     uint8_t level;
     bool redelivered, stored;
@@ -69,6 +70,7 @@ struct BrokerQueue {
     uint32_t deepest;                   /* largest number of waiting messages so far */
     uint64_t bytes;                     /* total size of the ready messages */
     uint64_t next_position;
+    uint64_t over_limit;                /* number of messages that the delivery limit has removed */
     struct ConsumerList able;           /* consumers that can receive a message, in round-robin order */
     GPtrArray *consumers;               /* elements: Consumer *, in order of subscription */
     Consumer *active;                   /* the active consumer, if single-active-consumer is set */
@@ -134,6 +136,7 @@ struct Broker {
     IpcTimer write_timer;
     STAILQ_HEAD(, Confirm) done;
     BrokerTimeouts timeouts;
+    uint64_t next_return;               /* numbers the requeued messages in the order in which they come back */
     GQueue dead;                        /* dead letters to publish at the end of the current event */
 };
 
@@ -160,7 +163,10 @@ void broker_queue_used(BrokerQueue *queue);    /* restarts the timeout for unuse
 bool broker_queue_put(BrokerQueue *queue, AmqpContent *content, Confirm *confirm);
 Queued *broker_queue_head(BrokerQueue *queue);  /* next message that has not expired; NULL: none */
 void broker_queue_take(Queued *entry);          /* removes a ready message from its queue */
-void broker_queue_put_back(Queued *entry);      /* returns a message to its old position */
+/* Returns a message to its old position.  A queue with a delivery limit instead sorts such messages by `return_number`,
+ * ahead of all others, as a quorum queue of RabbitMQ does. */
+void broker_queue_put_back(Queued *entry, uint64_t return_number);
+void broker_queue_apply_limit(BrokerQueue *queue);     /* removes the messages that have come back too often */
 void broker_queue_trim(BrokerQueue *queue);    /* removes expired messages and those above the length limit */
 void broker_entry_end(Queued *entry);           /* frees an entry that was already removed from its queue */
 void broker_entry_dies(Queued *entry, AmqpDeathReason reason);  /* dead-letters or drops the message */

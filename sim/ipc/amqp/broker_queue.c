@@ -2,6 +2,9 @@
 /* The queues of a broker.  Messages are ordered by priority, then by time of arrival. */
 #include "ipc/amqp/broker_private.h"
 
+/* The position of the first new message.  The lower ones are for broker_queue_put_back(). */
+#define FIRST_POSITION (UINT64_C(1) << 63)
+
 /* ---- messages of one priority ---- */
 
 static Queued *previous_of(Queued *entry) { return TAILQ_PREV(entry, QueuedList, place); }
@@ -67,7 +70,7 @@ static void entry_drop(Queued *entry, IpcDrop reason)
 void broker_entry_dies(Queued *entry, AmqpDeathReason reason)
 {
     static const IpcDrop drops[] = { [AMQP_REJECTED] = IPC_DROP_REJECTED, [AMQP_EXPIRED] = IPC_DROP_EXPIRED,
-                                     [AMQP_MAXLEN] = IPC_DROP_MAXLEN };
+                                     [AMQP_MAXLEN] = IPC_DROP_MAXLEN, [AMQP_DELIVERY_LIMIT] = IPC_DROP_DELIVERY_LIMIT };
     BrokerQueue *queue = entry->queue;
     if (queue->set.dead_exchange && !queue->deleted) {
         broker_dead_letter(queue, entry->content, reason);
@@ -130,6 +133,33 @@ void broker_queue_trim(BrokerQueue *queue)
     watch_head(queue);
 }
 
+static bool is_over_limit(const Queued *entry)
+{
+    int64_t limit = entry->queue->set.delivery_limit;
+    return limit >= 0 && entry->returns > limit;
+}
+
+void broker_queue_apply_limit(BrokerQueue *queue)
+{
+    /* A broker that is going down could not store the dead letters, so it waits for its restart. */
+    if (!queue->broker->up)
+        return;
+
+    for (unsigned i = 0; i <= queue->set.max_priority; i++) {
+        Queued *next = TAILQ_FIRST(&queue->levels[i].entries);
+        while (next && next->position < FIRST_POSITION) {
+            Queued *entry = next;
+            next = TAILQ_NEXT(entry, place);
+            if (!is_over_limit(entry))
+                continue;
+
+            queue->over_limit++;
+            broker_queue_take(entry);
+            broker_entry_dies(entry, AMQP_DELIVERY_LIMIT);
+        }
+    }
+}
+
 static void due(void *subject)
 {
     BrokerQueue *queue = subject;
@@ -172,11 +202,19 @@ bool broker_queue_put(BrokerQueue *queue, AmqpContent *content, Confirm *confirm
     return true;
 }
 
-void broker_queue_put_back(Queued *entry)
+void broker_queue_put_back(Queued *entry, uint64_t return_number)
 {
     BrokerQueue *queue = entry->queue;
     entry->redelivered = true;
-    broker_tell(queue, "amqp.requeue", entry->content, NULL);
+    entry->returns++;
+    if (queue->set.delivery_limit >= 0)
+        entry->position = return_number;
+
+    if (!is_over_limit(entry))
+        broker_tell(queue, "amqp.requeue", entry->content, NULL);
+    else if (!queue->set.dead_exchange)
+        broker_tell(queue, "amqp.limit", entry->content, NULL);
+
     if (queue->deleted) {
         entry_drop(entry, IPC_DROP_DELETED);
         return;
@@ -215,7 +253,8 @@ static bool same_settings(const AmqpQueueSettings *a, const AmqpQueueSettings *b
     return a->durable == b->durable && a->auto_delete == b->auto_delete &&
            a->single_active == b->single_active && a->message_ttl == b->message_ttl && a->expires == b->expires &&
            a->max_length == b->max_length && a->max_bytes == b->max_bytes && a->overflow == b->overflow &&
-           a->dead_exchange == b->dead_exchange && a->dead_key == b->dead_key && a->max_priority == b->max_priority;
+           a->dead_exchange == b->dead_exchange && a->dead_key == b->dead_key && a->max_priority == b->max_priority &&
+           a->delivery_limit == b->delivery_limit;
 }
 
 static void queue_new(Broker *broker, const char *name, const AmqpQueueSettings *settings, BrokerConnection *owner)
@@ -223,7 +262,7 @@ static void queue_new(Broker *broker, const char *name, const AmqpQueueSettings 
     BrokerQueue *queue = g_new0(BrokerQueue, 1);
     g_autofree char *label = g_strdup_printf("%s.%s", broker->name, name);
     *queue = (BrokerQueue){ .end = { .name = name }, .broker = broker, .set = *settings, .owner = owner,
-                            .account = ipc_account(broker->ipc, "amqp", label),
+                            .account = ipc_account(broker->ipc, "amqp", label), .next_position = FIRST_POSITION,
                             .levels = g_new0(Level, settings->max_priority + 1), .consumers = g_ptr_array_new() };
     for (unsigned i = 0; i <= settings->max_priority; i++) TAILQ_INIT(&queue->levels[i].entries);
     TAILQ_INIT(&queue->able);

@@ -77,6 +77,7 @@ IpcMessage *ipc_message_copy(const IpcMessage *message)
     copy->ttl = message->ttl;
     copy->priority = message->priority;
     copy->persistent = message->persistent;
+    copy->poison = message->poison;
     for (unsigned i = 0; i < message->frame_count; i++)
         ipc_message_frame(copy, message->frames[i].data, message->frames[i].size);
     for (unsigned i = 0; i < message->header_count; i++)

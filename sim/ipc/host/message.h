@@ -21,6 +21,7 @@ typedef struct {
     uint32_t size;              /* bytes of all frames */
     uint8_t priority;           /* a message with a higher value is delivered first */
     bool persistent;
+    bool poison;                /* every consumer fails to process it */
     uint16_t frame_count, header_count;
     Frame *frames;              /* owned */
     Header *headers;            /* owned */

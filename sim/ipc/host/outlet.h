@@ -68,6 +68,7 @@ typedef struct {
     void *object;
     bool copies;                /* true: each process receives every message; false: processes compete for messages */
     bool redelivers;            /* true: without TAKE_ACK_AUTO, a message comes again until it is settled */
+    bool limits_returns;        /* true: the queue removes a message that keeps coming back */
     /* Opens `object` for this thread and returns a handle.  Returns NULL if the object is unavailable; the thread then
      * tries again later. */
     void *(*open)(void *object, Process *thread, const InletOptions *options);

@@ -43,6 +43,9 @@ typedef struct {
     bool persistent;            /* all messages are persistent */
     bool transmission;          /* the queue stores messages for other queue managers (transmission queue) */
     SimTime store_latency;      /* time to write a persistent message to disk; delays its put or commit */
+    /* A message that a transaction has held for this long becomes readable again, which counts as a rollback.  The first
+     * transaction that commits removes it.  0 or less: never. */
+    SimTime visibility_timeout;
 } QueueSettings;
 
 extern const QueueStoreSettings queue_store_defaults;       /* heartbeat 10 s */
@@ -69,6 +72,7 @@ typedef struct {
     uint64_t puts, gets;
     uint64_t refused;               /* number of puts to a full queue */
     uint64_t backouts;
+    uint64_t timeouts;              /* the rollbacks that the visibility timeout has caused */
     double depth_time;              /* integral of (depth + uncommitted) over time, in messages × ns */
     double wait_time;               /* sum of the times that the read messages have waited in the queue, ns */
 } QueueCounts;

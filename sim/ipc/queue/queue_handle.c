@@ -125,7 +125,10 @@ static QueueEntry *wait_for(QueueHandle *handle, UnitOfWork *unit, SimTime until
     getter_join(handle->destination.queue, &handle->getter);
     bool woken = process_wait(handle->session->process, &handle->waiting, until);
     if (!woken) getter_leave(&handle->getter);
-    return g_steal_pointer(&handle->handed);
+
+    /* The late commit of an earlier reader may have removed the message before this process continues. */
+    QueueEntry *entry = g_steal_pointer(&handle->handed);
+    return unit && entry != g_queue_peek_tail(&unit->gets) ? NULL : entry;
 }
 
 int queue_get(QueueHandle *handle, QueueTaken *taken, SimTime until, int flags)

@@ -174,7 +174,8 @@ static void inlet_settle(void *handle, const Taken *taken, bool done, bool reque
 Inlet queue_port_inlet(QueuePort *port)
 {
     return (Inlet){ .object = port, .open = inlet_open, .take = inlet_take, .settle = inlet_settle,
-                    .close = close_user, .source = final_queue, .redelivers = true };
+                    .close = close_user, .source = final_queue, .redelivers = true,
+                    .limits_returns = port->set.backout_threshold > 0 };
 }
 
 /* ---- creation and end ---- */

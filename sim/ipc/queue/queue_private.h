@@ -7,7 +7,11 @@
 #include "ipc/queue/queue.h"
 
 typedef struct QueueEntry QueueEntry;
+typedef struct UnitOfWork UnitOfWork;
 typedef struct Queues Queues;                   /* state of the library in one simulation run */
+
+/* Lets a transaction remove a message that it has lost to the visibility timeout.  It is a GRcBox. */
+typedef struct { QueueEntry *entry; /* NULL: the message is gone */ } Receipt;
 
 /* One message in one queue. */
 struct QueueEntry {
@@ -20,17 +24,20 @@ struct QueueEntry {
     const char *target, *manager;       /* on a transmission queue: destination queue and its manager; interned */
     const char *reason;         /* reason why a dead letter was not delivered */
     Account *meant_for;         /* only for a dead letter: message counters of its original destination */
+    UnitOfWork *reader;         /* the transaction that holds it while `timeout` runs; else NULL */
+    IpcTimer timeout;           /* the visibility timeout */
+    Receipt *receipt;           /* NULL until the first timeout */
     uint32_t backouts;
     bool persistent;
 };
 
 /* A transaction (unit of work): a process gets and puts several messages in one step.  Other processes cannot read
  * these messages before the transaction ends. */
-typedef struct UnitOfWork UnitOfWork;
 struct UnitOfWork {
     LIST_ENTRY(UnitOfWork) others;      /* links the transactions in store->units */
     QueueStore *store;          /* NULL: the transaction has not started */
     GQueue gets, puts;
+    GSList *receipts;           /* elements: Receipt *, for the gets that have timed out */
     /* If true, the transaction stays open when the store stops.  A channel needs this while it waits for the receiver
      * to confirm a commit. */
     bool survives_stop;
@@ -141,6 +148,7 @@ bool queue_has_room(Queue *queue);              /* may remove expired messages t
  * queue is full, frees the entry and returns -IPC_ENOBUFS. */
 int queue_add(QueueEntry *entry, UnitOfWork *unit);
 void queue_enter(QueueEntry *entry);            /* makes a message readable for all processes */
+void queue_hide(QueueEntry *entry);             /* makes a readable message unreadable */
 void queue_unhide(const QueueEntry *entry);     /* stops counting the message as uncommitted (Queue.hidden) */
 /* Takes the first message and adds it to `unit`.  If `unit` is NULL, the caller must pass the entry to queue_done(),
  * queue_remove(), queue_return() or unit_adopt().  Returns NULL if the queue is empty. */
@@ -168,6 +176,11 @@ void unit_commit(UnitOfWork *unit);
 void unit_backout(UnitOfWork *unit);
 void unit_purge(UnitOfWork *unit);                            /* drops the nonpersistent messages in unit->gets */
 void unit_free(UnitOfWork *unit);                             /* frees its messages without counting them */
+
+/* ---- the visibility timeout (queue_visibility.c) ---- */
+void visibility_start(QueueEntry *entry, UnitOfWork *reader); /* no effect if the queue has no timeout */
+void visibility_stop(QueueEntry *entry);
+void receipts_redeem(const UnitOfWork *unit);                 /* removes their messages, wherever these are now */
 
 /* ---- connections (queue_pdu.c) ---- */
 /* Sends a copy of `pdu`.  The copy owns pdu.message. */

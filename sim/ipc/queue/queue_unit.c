@@ -13,11 +13,13 @@ void unit_adopt(UnitOfWork *unit, QueueEntry *entry)
 {
     unit_begin(unit, entry->queue->store);
     g_queue_push_tail_link(&unit->gets, &entry->link);
+    visibility_start(entry, unit);
 }
 
 /* Removes the transaction from its store and returns its contents. */
 static UnitOfWork unit_end(UnitOfWork *unit)
 {
+    g_slist_free_full(g_steal_pointer(&unit->receipts), g_rc_box_release);
     UnitOfWork ended = *unit;
     LIST_REMOVE(unit, others);
     *unit = (UnitOfWork){ 0 };
@@ -27,6 +29,7 @@ static UnitOfWork unit_end(UnitOfWork *unit)
 void unit_commit(UnitOfWork *unit)
 {
     if (!unit->store) return;
+    receipts_redeem(unit);
     UnitOfWork ended = unit_end(unit);
     for (GList *link; (link = g_queue_pop_head_link(&ended.gets));) ipc_message_drop(queue_done(link->data));
     for (GList *link; (link = g_queue_pop_head_link(&ended.puts));) {
@@ -70,17 +73,23 @@ SimTime destination_latency(const Destination *destination, const IpcMessage *me
     return message->persistent || settings->persistent ? settings->store_latency : 0;
 }
 
+static SimTime entry_latency(const QueueEntry *entry)
+{
+    return entry && entry->persistent ? entry->queue->settings.store_latency : 0;
+}
+
 static SimTime slowest(const GQueue *list)
 {
     SimTime latency = 0;
-    for (const GList *link = list->head; link; link = link->next) {
-        const QueueEntry *entry = link->data;
-        if (entry->persistent) latency = MAX(latency, entry->queue->settings.store_latency);
-    }
+    for (const GList *link = list->head; link; link = link->next)
+        latency = MAX(latency, entry_latency(link->data));
     return latency;
 }
 
 SimTime unit_latency(const UnitOfWork *unit)
 {
-    return MAX(slowest(&unit->puts), slowest(&unit->gets));
+    SimTime latency = MAX(slowest(&unit->puts), slowest(&unit->gets));
+    for (const GSList *link = unit->receipts; link; link = link->next)
+        latency = MAX(latency, entry_latency(((const Receipt *)link->data)->entry));
+    return latency;
 }

@@ -55,6 +55,7 @@ static const KeyChance implied[] = {
     { "workload", "to-topics", CHANCE_LAYOUT },
     { "producer", "topics", CHANCE_DECIDES },
     { "producer", "keys", CHANCE_DECIDES },
+    { "producer", "poison", CHANCE_PER_ITEM },
     { "process", "start", CHANCE_LATE_START },
     { "zmq", "at", CHANCE_LATE_START },
     { NULL, NULL, CHANCE_NONE },
@@ -465,6 +466,13 @@ static bool blocks_at_random(const Section *client)
            value_constant(written_value(client, "max-attempts")) != 1 && !has_value(client, "jitter", "none");
 }
 
+/* One poison message can block its queue.  Only many of them show what that costs. */
+static bool has_rare_poison(const RunSet *runs, const Section *producer)
+{
+    return value_constant(written_or_default(producer, "poison")) > 0 &&
+           runs_total(runs, "producer_poison").value < FEWEST_EVENTS;
+}
+
 static bool draws_servers(const Section *client)
 {
     return has_value(client, "spread", "random") || has_value(client, "spread", "least-request") ||
@@ -481,6 +489,8 @@ static unsigned chance_of_kind(const RunSet *runs, const Section *section)
         return is_built_in(written_kind(section)) ? CHANCE_NONE : CHANCE_DECIDES;
     if (is_section(section, "link"))
         return kind_always_has(setting_overlay(runs->setting), TRAIT_NOT_RANDOM) ? CHANCE_NONE : CHANCE_HAZARD;
+    if (is_section(section, "producer") && has_rare_poison(runs, section))
+        return CHANCE_DECIDES;
     if (is_section(section, "rpc-client") && blocks_at_random(section))
         return CHANCE_DECIDES;
     if (is_section(section, "rpc-client") && draws_servers(section))

@@ -72,6 +72,7 @@ static const struct {
     { "amqp-queue", "message-ttl", false },
     { "broker", "ack-timeout", false },
     { "producer", "ttl", false },
+    { "queue", "visibility-timeout", false },
     { "rpc-client", "attempt-timeout", false },
     { "rpc-client", "deadline", false },
     { "rpc-client", "hedge-after", true },

@@ -3,6 +3,7 @@
  * replies or for room in a buffer.  So a huge `count` means "until the end" for one sender, and "all at once" for another. */
 #include "world/estimate/messaging.h"
 
+#include <float.h>
 #include <math.h>
 
 #include "core/bursts.h"
@@ -14,6 +15,7 @@
 /* CPU times, measured with 2 to 2,000 processes. */
 #define SECONDS_ROLE 130e-6 /* for each process of a section: its thread and its connection */
 #define SECONDS_CALL 6e-6
+#define SECONDS_RETRY 1.2e-6
 #define SECONDS_SOCKET 3e-6
 #define SECONDS_CONNECTION 15e-6
 #define SECONDS_ZEROMQ 6e-6
@@ -37,6 +39,8 @@ typedef struct {
     double certain_latency; /* the lowest; 1 if it is unknown */
     double subscribers;     /* ZeroMQ sockets */
     double consumed;        /* the most messages that all consumers can process, per ns */
+    double produced;        /* the messages that all producers plan */
+    double poison;          /* those of them that are poison */
 } Context;
 
 /* The work of one section. */
@@ -77,6 +81,22 @@ static double first_failure(const Scenario *scenario)
     return first;
 }
 
+/* The length of the longest failure before `end`, ns. */
+static double longest_failure(const Scenario *scenario, double end)
+{
+    double longest = 0;
+    for (guint i = 0; i < scenario->failures->len; i++) {
+        const Part *failure = scenario->failures->pdata[i];
+        double at = estimate_value(failure, "at"), until = estimate_value(failure, "until");
+        double length = (until > 0 ? fmin(until, end) : end) - at;
+        double recovery = estimate_value(failure, "recover-after");
+        longest = fmax(longest, recovery > 0 ? fmin(recovery, length) : length);
+    }
+    return longest;
+}
+
+static double planned_messages(const Part *producer, double span);
+
 static double lowest_latency(const Scenario *scenario)
 {
     if (scenario->network.override_count || scenario->sites)
@@ -103,6 +123,11 @@ static Context context_of(const ModelIndex *index, const RunSize *run)
             context.subscribers += processes;
         if (model_part_is(part, "consumer"))
             context.consumed += processes / fmax(estimate_value(part, "service-time"), 1);
+        if (model_part_is(part, "producer")) {
+            double messages = processes * planned_messages(part, context.end);
+            context.produced += messages;
+            context.poison += messages * estimate_value(part, "poison");
+        }
     }
     return context;
 }
@@ -184,6 +209,32 @@ static double within_deadline(const Part *client, double time)
     return deadline > 0 ? fmin(time, deadline) : time;
 }
 
+/* The further attempts of one process, if the longest failure hits its servers.  A few per call do not change the order
+ * of magnitude, and are left out.  `gap` is the time between its calls. */
+static double retries_of(const Context *context, const Part *client, double trip, double gap, double calls)
+{
+    enum { FEW_ATTEMPTS = 5 };
+    double most = estimate_value(client, "max-attempts");
+    if (most > 0 && most <= FEW_ATTEMPTS)
+        return 0;
+
+    double backoff = estimate_value(client, "initial-backoff");
+    if (backoff > 0 && estimate_value(client, "backoff-multiplier") > 1)
+        backoff = INFINITY;
+    backoff = fmin(backoff, estimate_value(client, "max-backoff"));
+
+    /* Attempts that take no time end the run with an error. */
+    double period = trip + (holds(context, client, "hedge-after is set") ? 0 : backoff);
+    if (period <= 0)
+        return 0;
+
+    double outage = longest_failure(context->index->scenario, context->end);
+    double attempts = fmin(within_deadline(client, outage) / period, most > 0 ? most : INFINITY);
+    if (holds(context, client, "loop = closed"))
+        return fmin(outage / period, calls * attempts);
+    return items_within(outage, gap, calls) * attempts / 2;
+}
+
 static Work calls_work(const Context *context, const Part *part, const Processes *clients)
 {
     Servers servers = servers_of(context, part, clients);
@@ -202,7 +253,10 @@ static Work calls_work(const Context *context, const Part *part, const Processes
     }
 
     double calls = items_within(span_of(context, part, clients), gap, estimate_value(part, "calls"));
-    Work work = { .items = requests * calls, .seconds_each = SECONDS_CALL, .routed_by = servers.last };
+    double retries = retries_of(context, part, 2 * remote * context->latency, gap, calls);
+    Work work = { .items = requests * (calls + retries * SECONDS_RETRY / SECONDS_CALL),
+                  .seconds_each = SECONDS_CALL,
+                  .routed_by = servers.last };
     if (is_closed)
         return work;
 
@@ -327,11 +381,42 @@ static Work producer_work(const Context *context, const Part *part, const Proces
     return work;
 }
 
-/* The messages of a consumer count at their producer, so only its polls remain. */
-static Work consumer_work(const Context *context, const Part *part, const Processes *consumers)
+/* How often a message may return to the queue of a consumer. */
+static double returns_allowed(const Context *context, const Part *consumer, const Part *service)
 {
-    const Part *service = model_index_service(context->index, model_part_text(part, "from"));
-    if (!service || !holds(context, part, "mode = poll"))
+    const char *from = model_part_text(consumer, "from");
+    const Part *queue =
+        model_part_is(service, "broker") ? model_index_find(context->index, "amqp-queue", from) : service;
+    double limit =
+        queue ? fmax(estimate_value(queue, "delivery-limit"), estimate_value(queue, "backout-threshold")) : 0;
+    return limit > 0 ? limit : INFINITY;
+}
+
+/* The messages that come back to a consumer, because they are poison or exceed the visibility timeout. */
+static double redeliveries_of(const Context *context, const Part *part, const Processes *consumers, const Part *service)
+{
+    double work = estimate_value(part, "service-time");
+    double period = work + round_trip(context, consumers, (NodeId)estimate_value(service, "node"));
+    if (period <= 0 || model_part_is(service, "zmq") || holds(context, part, "ack = auto"))
+        return 0;
+
+    double span = span_of(context, part, consumers);
+    double returns = returns_allowed(context, part, service);
+    double timeout = estimate_value(service, "visibility-timeout");
+    double again = timeout > 0 ? context->produced * fmin(floor(period / timeout), returns) : 0;
+    if (holds(context, part, "requeue = yes or on-poison = crash"))
+        again += context->poison * fmin(span / period, returns);
+
+    /* Only with pushed messages can a consumer have several in flight. */
+    double window = 1, prefetch = estimate_value(part, "prefetch");
+    if (holds(context, part, "mode = push|notify and it uses an AMQP broker"))
+        window = prefetch > 0 ? prefetch : DBL_MAX;
+    return fmin(again, consumers->count * span / fmax(work, period / window));
+}
+
+static Work polling_work(const Context *context, const Part *part, const Processes *consumers, const Part *service)
+{
+    if (!holds(context, part, "mode = poll"))
         return (Work){ 0 };
 
     double trip = 0;
@@ -342,6 +427,20 @@ static Work consumer_work(const Context *context, const Part *part, const Proces
     if (trip == 0)
         return (Work){ .items = polls, .seconds_each = SECONDS_POLL };
     return (Work){ .items = polls, .seconds_each = SECONDS_CALL, .routed_by = service };
+}
+
+/* The first delivery of a message counts at its producer, so only polls and redeliveries remain. */
+static Work consumer_work(const Context *context, const Part *part, const Processes *consumers)
+{
+    const Part *service = model_index_service(context->index, model_part_text(part, "from"));
+    if (!service)
+        return (Work){ 0 };
+
+    Work polls = polling_work(context, part, consumers, service);
+    Work again = { .items = redeliveries_of(context, part, consumers, service),
+                   .seconds_each = SECONDS_CALL,
+                   .routed_by = service };
+    return again.items * again.seconds_each > polls.items * polls.seconds_each ? again : polls;
 }
 
 /* ---- all sections ---- */
