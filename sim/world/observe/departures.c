@@ -5,9 +5,6 @@
 
 void departures_add_late(World *world, const Publication *publication, NodeId member)
 {
-    if (!member_is_expected(world, publication, member))
-        return;
-
     const Subscriptions *subscriptions = subscriptions_of(world, publication);
     SimTime published = publication->published;
     SimTime departure = subscriptions ? period_at(&subscriptions->stays, member, published)->end
