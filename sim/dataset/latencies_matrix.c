@@ -4,6 +4,7 @@
 #include <math.h>
 #include <string.h>
 
+#include "core/file_report.h"
 #include "core/spelling.h"
 #include "dataset/latencies_form.h"
 
@@ -312,6 +313,7 @@ Latencies *latencies_of_matrix(Sheet *table, LatencyForm form, LatencyLabels lab
     }
 
     g_string_append_printf(l->notes, "%u rows%s", l->rows, notes[form]);
+    file_report_declare(table->text->file, l->notes->str);
     g_hash_table_remove_all(table->role_titles);
     g_string_assign(table->roles, "a row has the latencies from one place, a column those to one place");
     g_ptr_array_add(names, NULL);

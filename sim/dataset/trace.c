@@ -7,6 +7,7 @@
 #include "core/compare.h"
 #include "core/duration.h"
 #include "core/file.h"
+#include "core/file_report.h"
 #include "core/spelling.h"
 #include "core/table/from_yaml.h"
 #include "core/table/json.h"
@@ -134,6 +135,7 @@ static void tell(const TraceDraft *draft, const char *guess)
                     trace->period ? "repeats after" : "lasts", seconds);
     g_autofree char *roughly = duration_estimate(seconds);
     if (seconds >= 7200) g_string_append_printf(note, " (%s)", roughly);
+    file_report_declare(draft->text->file, note->str);
     if (draft->assumed)
         g_string_append_printf(note, "; times without a unit are read as %s; to choose another, set 'unit = %s', for "
                                "example", draft->assumed, strcmp(draft->assumed, "ms") == 0 ? "s" : "ms");

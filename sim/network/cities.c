@@ -5,6 +5,7 @@
  * With random placement, a city with a higher weight gets more nodes.  The other placements ignore the weights. */
 #include <math.h>
 
+#include "core/file_report.h"
 #include "core/memory.h"
 #include "core/phrase.h"
 #include "core/table/source.h"
@@ -56,6 +57,7 @@ static void check(void *data, const Keys *keys)
     for (uint32_t i = 1; i < towns->len; i++)
         g_array_index(towns, Town, i).weight += g_array_index(towns, Town, i - 1).weight;
     config->notes = g_strdup_printf("%s: %u cities", name, towns->len);
+    file_report_declare(config->path, config->notes + strlen(name) + strlen(": "));
 }
 
 static void clear(void *data)

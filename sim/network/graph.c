@@ -3,6 +3,7 @@
  * their routers.  The paths are the same in all runs, so each is computed once and used by all replications. */
 #include <string.h>
 
+#include "core/file_report.h"
 #include "core/phrase.h"
 #include "graph/analyse.h"
 #include "graph/format/link_values.h"
@@ -45,6 +46,7 @@ static char *notes_new(const Config *config, const Topology *all, uint32_t used,
     g_auto(GStrv) told = g_strsplit(all->notes->str, "\n", -1);
     GString *text = g_string_new(NULL);
     g_string_printf(text, "%s: %u routers, %" G_GUINT64_FORMAT " links", name, all->nodes, graph_links(all->graph));
+    file_report_declare(config->path, text->str + strlen(name) + strlen(": "));
     if (used < all->nodes) g_string_append_printf(text, "; only the largest component is used, %u routers", used);
     if (filled) g_string_append_printf(text, "; %u routers without coordinates placed between their neighbors", filled);
     for (char **note = told; *note; note++)
