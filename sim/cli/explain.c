@@ -337,14 +337,14 @@ static void search_summary(Search *search)
     g_print("%s", text);
 }
 
-/* Prints what contains the word.  After the description of a key, a few lines are enough. */
+/* Prints what contains the word: the best match unless the word is a name, and a few more. */
 static void print_mentions(Search *search)
 {
-    enum { AFTER_KEY = 12 };
+    enum { MAX_FURTHER = 10 };
     g_autoptr(GPtrArray) lines = explain_search(search->name);
     if (!lines->len) return;
     bool also = search->found;
-    guint shown = also ? MIN(lines->len, AFTER_KEY) : lines->len;
+    guint shown = MIN(lines->len, MAX_FURTHER + (also ? 0U : 1U));
     blank_line(search);
     g_print(also ? "Also related to '%s':\n" : "'%s' is not a name; related entries:\n", search->name);
     for (guint i = 0; i < shown; i++) words_print(4, "  %s", (const char *)lines->pdata[i]);
