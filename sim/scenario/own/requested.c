@@ -197,6 +197,14 @@ static void requests_add(GHashTable *names, const char *text)
     }
 }
 
+const char *request_of_metric(const char *metric)
+{
+    g_autofree char *base = g_strndup(metric, strcspn(metric, "["));
+    if (g_str_equal(base, UPLOAD_PEAK))
+        return UPLOAD_PEAK;
+    return quorum_find(base) ? quorum_find(base)->reached.name : NULL;
+}
+
 void requested_by_option(char **option)
 {
     if (!*option)

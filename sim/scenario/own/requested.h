@@ -25,5 +25,8 @@ char *quorums_respell(const char *text);
 /* Respells the value of an option in place, and makes all later plans request its metrics.  *option may be NULL. */
 void requested_by_option(char **option);
 
+/* Returns the item of Record.requested that a metric needs, also for a part; NULL if it needs none. */
+const char *request_of_metric(const char *metric);
+
 /* Returns Record.requested for a scenario. */
 const char *requested_metrics(const Layers *layers);
