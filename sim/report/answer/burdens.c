@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Finds the burdens that the cost per delivery hides.  A star and a cascade send equally much, but not from one node. */
+#include <math.h>
+
 #include "report/answer/quote_private.h"
 #include "report/stored/headline.h"
 #include "report/stored/settings.h"
@@ -8,7 +10,7 @@
 #define NOTABLE_REDUNDANCY 0.05 /* duplicates per useful copy */
 
 /* A count of messages compares rows only if each message carries a whole publication. */
-typedef enum { ALWAYS, IF_WHOLE, IF_SPLIT } Use;
+typedef enum { ALWAYS, IF_WHOLE, IF_SPLIT, ALSO_UNMATCHED /* even if the other row has not measured it */ } Use;
 
 typedef struct {
     const char *metric;
@@ -27,6 +29,11 @@ static const Burden burdens[] = {
     { "load_bytes_max", IF_SPLIT, { "Busiest node", "", { "sends", "send" }, "", "", " per run" }, NULL, false },
     { "site_bytes", ALWAYS, { "Sites", "", { "sends", "send" }, "", "", " between sites" }, NULL, false },
     { "duplicates", IF_WHOLE, { "Duplicates", "", { "has", "have" }, "", "", " duplicates per run" }, NULL, true },
+    { "repeated_deliveries",
+      ALSO_UNMATCHED,
+      { "Repeats", "", { "has", "have" }, "", "", " repeated deliveries per run" },
+      "delivery_ratio",
+      false },
     { "rpc_executions",
       ALWAYS,
       { "Server work", "", { "needs", "need" }, "", "", " executions per run" },
@@ -41,7 +48,10 @@ static double value_in(const Samples *samples, RowId row, const char *metric)
 
 static bool hides_difference(const Samples *samples, const Burden *burden, RowId heavy, RowId light)
 {
-    if (!(value_in(samples, heavy, burden->metric) >= NOTABLE_RATIO * value_in(samples, light, burden->metric)))
+    double rival = value_in(samples, light, burden->metric);
+    if (burden->use == ALSO_UNMATCHED && isnan(rival))
+        rival = 0;
+    if (!(value_in(samples, heavy, burden->metric) >= NOTABLE_RATIO * rival))
         return false;
 
     const char *shown_by = burden->shown_by ? burden->shown_by : headline_cost(samples);

@@ -42,7 +42,12 @@ static inline Placing *ranking_at(const GArray *ranking, guint index)
 
 bool ranking_has_rank(const GArray *ranking, RowId row);
 
-typedef enum { ORDER_SHOWN, ORDER_UNTESTED, ORDER_MAY_BE_CHANCE } OrderEvidence;
+typedef enum {
+    ORDER_SHOWN,
+    ORDER_UNTESTED,
+    ORDER_MAY_BE_CHANCE,
+    ORDER_MAY_LACK_OUTAGE, /* it is significant, but an outage that no run had could turn it */
+} OrderEvidence;
 
 /* Both rows must have a number. */
 OrderEvidence ranking_test(const Overview *overview, const OverviewColumn *column, RowId ahead, RowId behind);
