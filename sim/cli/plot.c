@@ -117,6 +117,10 @@ static void print_figures(const GArray *entries, GPtrArray *paths, const Results
     if (has_table(entries))
         document_closing(document, "The main table is in summary.table.tex and summary.table.md.");
 
+    g_autofree char *goals = g_build_filename(place, "goals.table.md", NULL);
+    if (g_file_test(goals, G_FILE_TEST_EXISTS))
+        document_closing(document, "The table of goals is in goals.table.tex and goals.table.md.");
+
     if (is_for_reader) {
         add_next_commands(document, source);
         print_screen(document);
@@ -206,7 +210,8 @@ const Command command_plot = {
         "written.\n\n"
         "The caption of a figure is in NAME.caption.md and NAME.caption.tex. It begins with the comment above "
         "[plot NAME]. The whole set-up is in setup.md and setup.tex, with the comments above [variant NAME]. "
-        "The main table of 'banyan run' is in summary.table.md and summary.table.tex.\n\n"
+        "The main table of 'banyan run' is in summary.table.md and summary.table.tex, and its table of goals in "
+        "goals.table.md and goals.table.tex.\n\n"
         "The directory data/ next to the figures contains their data and scripts. To redraw a figure after a change:\n"
         "  gnuplot -c sweep.gp NAME.tsv NAME.pdf\n"
         "A tex figure has two files: NAME-tex.tex, which you load with \\input, and NAME-tex.pdf.",

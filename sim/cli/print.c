@@ -241,12 +241,19 @@ static bool print_listing(Samples *samples, const GArray *verdicts, const PrintO
     return true;
 }
 
+static bool prints_summary(const PrintOrder *order)
+{
+    return !print_is_data(order) && !order->all && !order->metrics;
+}
+
 /* Prints the results.  This can add metrics to `samples`.  `verdicts` are the checked expectations, or NULL.  If a
  * metric is unknown, returns false and sets *error (SIM_ERROR_UNKNOWN). */
 static bool print_results(Samples *samples, const GArray *verdicts, const PrintOrder *order, GError **error)
 {
-    if (!print_is_data(order) && !order->all && !order->metrics) {
-        g_autoptr(Summary) summary = summary_new(samples);
+    if (prints_summary(order)) {
+        /* Users' papers refer to the labels of the detailed tables. */
+        bool has_details = order->details || print_style(order) != TABLE_PLAIN;
+        g_autoptr(Summary) summary = has_details ? summary_new(samples) : summary_for_screen(samples, print_width());
         g_autoptr(Document) document = summary_document(summary, verdicts, order->results, order->files);
         print_document(document, order, samples, FORM_TEXT);
         warnings_print(summary->notices);
@@ -280,7 +287,7 @@ bool print_judged(const Plan *plan, Samples *samples, const GArray *verdicts, co
 
     g_autoptr(GPtrArray) notes = expectation_notes(plan, samples, verdicts);
     print_notes(notes, NULL);
-    GError *broken = expectation_error(plan, samples, verdicts);
+    GError *broken = expectation_error(plan, samples, verdicts, prints_summary(order));
     if (!broken) return true;
     fflush(stdout);
     g_propagate_error(error, broken);

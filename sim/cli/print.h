@@ -14,6 +14,7 @@ typedef struct {
     char *const *metrics;       /* the names given with --metric, ended by NULL; NULL if there are none */
     gboolean all;               /* print every metric for every variant and sweep point */
     DrawingLock *lock;          /* of the results, released once the text is complete; may be NULL */
+    gboolean details;
 } PrintOrder;
 
 /* The options of every command that prints tables. */

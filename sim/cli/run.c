@@ -21,6 +21,8 @@ static const GOptionEntry options[] = {
     { "output", 'o', 0, G_OPTION_ARG_FILENAME, &directory,
       "directory for the results (default: results/<scenario>)", "DIR" },
     PRINT_OPTIONS(order),
+    { "details", 0, 0, G_OPTION_ARG_NONE, &order.details, "also print the tables that `answer` in [scenario] replaces",
+      NULL },
     { "fresh", 0, 0, G_OPTION_ARG_NONE, &fresh,
       "delete the stored results of this file, and their traces and unedited figures and reports", NULL },
     { "only", 0, 0, G_OPTION_ARG_STRING, &only, "repeat one run; points and replications are numbered from 0",
@@ -124,8 +126,8 @@ const Command command_run = {
     .usage = "SCENARIO... [--set section.key=value]... [options]",
     .summary = "run a scenario: all variants, points and replications",
     .details = "Writes results.db, summary.csv, summary.json, runs.csv (one line per run) and quantiles.csv.  Prints "
-               "the delivery ratio, latency and cost of each variant and sweep point; --all and --metric print other "
-               "metrics.  `banyan compare` prints the differences between variants, and `banyan plot` writes the main "
+               "the delivery ratio, latency and cost of each variant and sweep point, or the metrics of `answer`, and then "
+               "the verdicts on the goals; --all and --metric print other metrics.  `banyan compare` prints the differences between variants, and `banyan plot` writes the main "
                "table for LaTeX and Markdown.\n\n"
                FILES_HELP "  The results are then in a directory such as results/tree+mesh, with the joined scenario "
                "as joined.ini.\n\n"

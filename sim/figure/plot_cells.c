@@ -141,7 +141,7 @@ const char *plot_cell_metric(const PlotRoles *roles, const PlotCell *cell)
 
 JudgedCell plot_cell_judge(const Samples *samples, const PlotCell *cell, const char *metric)
 {
-    return cell_judge(samples, cell->variant, cell->point, plot_cell_name(cell, metric));
+    return cell_as_shown(samples, cell->variant, cell->point, plot_cell_name(cell, metric));
 }
 
 Estimate plot_cell_mean(const Samples *samples, const PlotRoles *roles, const PlotCell *cell)

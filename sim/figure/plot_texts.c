@@ -3,9 +3,12 @@
 
 #include "experiment/outputs.h"
 #include "report/format/latex.h"
+#include "report/judge/goal_rows.h"
 #include "report/setup/setup.h"
 #include "report/stored/comment.h"
+#include "report/stored/repeat.h"
 #include "report/summary/blocks.h"
+#include "report/summary/goal_table.h"
 
 static bool write_text(const char *directory, const char *name, const char *ending, const char *text, GError **error)
 {
@@ -28,16 +31,29 @@ bool plot_write_caption(const char *directory, const char *stem, const char *nam
            write_text(directory, name, ".caption.tex", latex, error);
 }
 
+static bool write_table(const char *directory, const char *name, const Samples *samples, const Document *table,
+                        GError **error)
+{
+    DocumentFrame frame = { .form = FORM_FLOATS, .stem = samples->stem };
+    g_autofree char *latex = document_latex(table, frame);
+    g_autofree char *markdown = document_markdown(table, frame);
+    return write_text(directory, name, ".table.tex", latex, error) &&
+           write_text(directory, name, ".table.md", markdown, error);
+}
+
 bool plot_write_table(const char *directory, const Samples *samples, GError **error)
 {
     g_autoptr(Summary) summary = summary_new(samples);
     g_autoptr(Document) table = summary_main_table(summary);
+    return write_table(directory, "summary", samples, table, error);
+}
 
-    DocumentFrame frame = { .form = FORM_FLOATS, .stem = samples->stem };
-    g_autofree char *latex = document_latex(table, frame);
-    g_autofree char *markdown = document_markdown(table, frame);
-    return write_text(directory, "summary", ".table.tex", latex, error) &&
-           write_text(directory, "summary", ".table.md", markdown, error);
+bool plot_write_goals(const char *directory, Samples *samples, GError **error)
+{
+    g_autoptr(Plan) plan = goals_form_table(samples) ? repeat_plan_if_expecting(samples) : NULL;
+    g_autoptr(GArray) verdicts = plan ? expectation_judge(plan, samples) : NULL;
+    g_autoptr(Document) table = goal_table_alone(samples, verdicts);
+    return !table || write_table(directory, "goals", samples, table, error);
 }
 
 static void add_variant_comments(Document *document, const Samples *samples)

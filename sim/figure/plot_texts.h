@@ -13,3 +13,6 @@ bool plot_write_table(const char *directory, const Samples *samples, GError **er
 
 /* Writes the whole set-up as setup.*.  If the user has such files, adds a line to `advice` instead, which may be NULL. */
 bool plot_write_setup(const char *directory, const Samples *samples, GPtrArray *advice, GError **error);
+
+/* Writes goals.table.tex and goals.table.md, if the scenario has a table of goals. */
+bool plot_write_goals(const char *directory, Samples *samples, GError **error);

@@ -123,7 +123,7 @@ says(0, "1 cheaper setting is overloaded", "and the answer says so", "tune", "st
 allowed = write("allowed.ini", STREAM + "[expect load]\nmetric = overloaded_nodes\nop = le\nvalue = 5\n")
 equal(ask("tune", allowed, "--minimize", "hops_mean")["best"]["point"], {"overlay.arity": 12},
       "unless a goal allows it")
-says(0, "note: in 2 of 6 runs: overloaded: with arity = 12, node 0 needs 24 Mbit/s", "`run` names the node",
+says(0, "note: in 33.3 % of the runs: overloaded: with arity = 12, node 0 needs 24 Mbit/s", "`run` names the node",
      "run", "stream.ini", "--set", "scenario.replications=2", "--fresh")
 says(2, "'rate' and 'interval' both set", "a stream has one speed", "check", "stream.ini", "--set",
      "workload.stream.interval=1 s")

@@ -158,8 +158,7 @@ equal(files(on_terminal())[:2], ["interruption", "time"], "another figure of the
 
 study(CRASH + RING, "hops_mean")
 equal(files(on_terminal())[0], "summary", "answer asks for another metric")
-equal(panels(), ["hops_mean", "delivery_ratio_since", "latency_since_p99_ms", "bytes_per_byte"],
-      "which gets the first panel")
+equal(panels(), ["hops_mean", "delivery_ratio_worst"], "which gets the first panel")
 
 study(RING, "load_gini, load_max")
 text("plot", "out")
@@ -172,15 +171,14 @@ check("inequality of load (Gini)" in texts("summary"), "the Gini coefficient has
 
 study(RING, "hops_mean, latency_p99_ms")
 first, second = tables()[:2]
-equal([float(row[1]) for row in first.rows], [2.5, 1.5], "the table of answer comes first")
+equal([float(row[3]) for row in first.rows], [2.5, 1.5], "the table of answer comes first")
 equal([float(row[1]) for row in second.rows], [100, 100], "and the usual table follows")
 compared = text("compare", "out", "--details").lower()
 check(compared.index("hops") < compared.index("percentile"), "compare begins with it too", compared)
 
 study(RING, "latency_p99_ms")
 text("plot", "out")
-equal(panels(), ["latency_p99_ms", "delivery_ratio", "bytes_per_byte"], "a metric that has a panel moves")
-equal(len(tables()), 1, "and needs no table if the first one has it")
+equal(panels(), ["latency_p99_ms", "delivery_ratio"], "a metric that has a panel moves, and the cost goes")
 
 study(RING + "[plot summary]\ntitle = Mine\n", "hops_mean")
 text("plot", "out")

@@ -135,29 +135,18 @@ def without_flat(text, rows, results):
     return [row for row in rows if not (has_curves and is_flat(row["metric"]))] or rows
 
 
-def pooled_interval(row, results):
-    """The interval of a ratio of sums, by the delta method."""
-    db = sqlite3.connect(results / "results.db")
-    runs = db.execute("SELECT numerator, denominator FROM run JOIN metric ON run = id WHERE variant = ? AND point = ? "
-                      "AND name = ?", (row["variant"], row["point"], row["metric"])).fetchall()
-    db.close()
-
-    ratio, student = float(row["pooled"]), {2: 12.706204736175, 3: 4.302652729749}[len(runs)]
-    error = statistics.stdev(a - ratio * b for a, b in runs) * math.sqrt(len(runs)) / sum(b for _, b in runs)
-    return ratio - student * error, ratio + student * error
-
-
 def check_summary(text, results):
     with open(results / "plots/data/summary.tsv", newline="") as file:
         drawn = list(csv.DictReader(file, delimiter="\t"))
     expected = without_flat(text, expected_rows(text, results), results)
     if answer := re.search(r"answer = (\w+)", text):
+        expected = [row for row in expected if row["metric"] == headline_of(text) or f"= {row['metric']}," in text]
         assert drawn[0]["metric"] == answer[1], f"the first panel shows {drawn[0]['metric']}"
         asked = re.search(r"answer = (.*)", text)[1].split(", ")
         assert list(dict.fromkeys(row["metric"] for row in drawn))[:len(asked)] == asked, "answer does not come first"
-        drawn = [row for row in drawn if row["metric"] not in asked or row["metric"] == latency_of(text)]
+        drawn = [row for row in drawn if row["metric"] not in asked + ["late_ratio"] or row["metric"] == latency_of(text)]
 
-    assert len(drawn) == len(expected) > 0, f"{len(drawn)} values are drawn, not {len(expected)}"
+    assert len(drawn) == len(expected) >= (not answer), f"{len(drawn)} values are drawn, not {len(expected)}"
 
     def curve(row):
         return row["metric"], row["variant"]
@@ -179,7 +168,7 @@ def check_summary(text, results):
         may_round_down = below_target or "lower bound" in (results / "plots/summary.caption.md").read_text("utf-8")
         assert -0.5001 * step <= mean - float(rounded) <= step * (1 if may_round_down else 0.5001), fault
         if mark["low"] != mark["high"]:
-            low, high = pooled_interval(row, results) if is_cost else (float(row["ci_low"]), float(row["ci_high"]))
+            low, high = min(float(row["min"]), mean / factor), max(float(row["max"]), mean / factor)  # of three runs
             assert math.isclose(float(mark["low"]), max(factor * low, 0), rel_tol=1e-6), fault
             assert math.isclose(float(mark["high"]), factor * high, rel_tol=1e-6), fault
 

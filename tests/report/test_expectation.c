@@ -76,10 +76,10 @@ static void a_failure_is_reported_with_its_line(Results *results, gconstpointer 
     Expect good = { .name = (char *)"some", .metric = metric, .op = EXPECT_GT, .value = 1, .line = 35 };
     g_ptr_array_add(results->plan->expects, &good);
     g_autoptr(GArray) fine = expectation_judge(results->plan, samples);
-    g_assert_null(expectation_error(results->plan, samples, fine));
+    g_assert_null(expectation_error(results->plan, samples, fine, false));
     g_ptr_array_add(results->plan->expects, &bad);
     g_autoptr(GArray) verdicts = expectation_judge(results->plan, samples);
-    g_autoptr(GError) error = expectation_error(results->plan, samples, verdicts);
+    g_autoptr(GError) error = expectation_error(results->plan, samples, verdicts, false);
     g_assert_error(error, SIM_ERROR, SIM_ERROR_EXPECTATION);
     g_assert_cmpint(sim_error_status(error), ==, 3);
     g_assert_cmpstr(error->message, ==, "/nowhere/two.ini:31: [expect few-hops] hops_mean is 6, expected < 5 "
@@ -106,7 +106,7 @@ static void differences_between_variants(Results *results, gconstpointer unused)
         g_autoptr(GArray) verdicts = expectation_judge(results->plan, samples);
         g_test_message("row %zu", i);
         g_assert_true(g_array_index(verdicts, Verdict, 0).holds == rows[i].holds);
-        g_autoptr(GError) error = expectation_error(results->plan, samples, verdicts);
+        g_autoptr(GError) error = expectation_error(results->plan, samples, verdicts, false);
         g_assert_true(!error == rows[i].holds);
         if (error) g_assert_nonnull(strstr(error->message, "delivery_ratio difference to tree is 0.5 (95 % confidence interval "));
         g_ptr_array_set_size(results->plan->expects, 0);
@@ -136,7 +136,7 @@ static void a_missed_difference_says_if_either_cost_is_cut(Results *results, gco
     EACH_ROW (row, rows) {
         g_autoptr(Samples) samples = invent(row->results);
         g_autoptr(GArray) verdicts = expectation_judge(results->plan, samples);
-        g_autoptr(GError) error = expectation_error(results->plan, samples, verdicts);
+        g_autoptr(GError) error = expectation_error(results->plan, samples, verdicts, false);
         g_assert_error(error, SIM_ERROR, SIM_ERROR_EXPECTATION);
         g_test_message("%s", error->message);
         g_assert_cmpint(strstr(error->message, ONLY_LOWER_BOUND) != NULL, ==, row->is_cut);

@@ -156,7 +156,7 @@ PlotSheet *rows_of_parts(Rows *rows)
     explain_lowest_ratio(rows);
     view_caveat(rows->sheet, rows->roles, total->metric);
     view_statistics(rows->sheet, view_runs(rows->roles, total->metric), NULL);
-    if (widest > 0)
+    if (widest > 0 && !cells_show_ranges(samples))
         g_string_append_printf(rows->sheet->statistics,
                                " The 95\u00a0%% confidence intervals of the totals lie within "
                                "%.0f\u00a0%% of their means.",

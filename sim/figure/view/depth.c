@@ -34,6 +34,7 @@ static double add_points(PlotCurves *chart, PlotCurve *curve)
         Estimate mean = statistics_mean(&g_array_index(shares, double, 0), shares->len, SAMPLES_CONFIDENCE);
         if (mean.least < mean.most) /* else a band would suggest that the runs differ */
             mean = estimate_of_share(mean, SAMPLES_CONFIDENCE);
+        mean = estimate_as_shown(chart->samples, mean);
         curve_point(curve, (low + last) / 2, &mean)->printed = view_quantity("delivery_ratio", &mean);
 
         run_count_include(&chart->runs, shares->len);

@@ -55,7 +55,8 @@ static guint class_of(double share)
 
 static bool has_wide_interval(const Heat *heat, const PlotCell *cell)
 {
-    Estimate mean = plot_cell_mean(heat->samples, heat->roles, cell);
+    const char *metric = plot_cell_name(cell, heat->roles->metrics[cell->y]);
+    Estimate mean = cell_judge(heat->samples, cell->variant, cell->point, metric).estimate;
     return heat->value.is_share && mean.least < mean.most &&
            fmax(mean.value - mean.low, mean.high - mean.value) > WIDE_INTERVAL;
 }

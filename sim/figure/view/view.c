@@ -421,6 +421,6 @@ void view_statistics(PlotSheet *sheet, RunCount runs, const char *intervals)
     else if (!intervals)
         g_string_printf(sheet->statistics, "%s %s.", values, run_count_text(runs));
     else
-        g_string_printf(sheet->statistics, "%s %s; %s show 95\u00a0%% confidence intervals.", values,
-                        run_count_text(runs), intervals);
+        g_string_printf(sheet->statistics, "%s %s; %s show %s.", values, run_count_text(runs), intervals,
+                        run_count_spread(runs));
 }

@@ -46,7 +46,9 @@ static void add_verdicts(Doubts *doubts, const Study *study, const Series *serie
         if (is_open[i])
             *(goal_row(study->samples, row)->rests_on_bound ? &doubts->has_bound : &doubts->lacks_runs) = true;
     }
-    if (!has_any)
+    if (has_any && goals_form_table(study->samples))
+        (void)doubted_of(doubts, "some verdicts on the goals"); /* the table says which */
+    if (!has_any || goals_form_table(study->samples))
         return;
 
     g_autoptr(GString) what = g_string_new("the verdict");
@@ -98,7 +100,7 @@ void doubts_conclude(Doubts *doubts, Document *document)
 
 void doubts_state_of_goals(Document *document, const Samples *samples)
 {
-    g_autoptr(Study) study = samples->goal_rows ? study_new(samples) : NULL;
+    g_autoptr(Study) study = samples->goal_rows && !goals_form_table(samples) ? study_new(samples) : NULL;
     if (study)
         state(doubts_new(study), document, "");
 }

@@ -5,7 +5,7 @@
 #pragma once
 #include "report/summary/overview.h"
 
-/* Returns the indices (guint) of the metrics of choice_answer(), followed by those of the goals.  If there are none, it
+/* Returns the indices (guint) of the metrics of choice_answer(), or else those of the goals.  If there are none, it
  * returns those that the first [plot] draws, after the measures of recovery if it runs over time.  Free the array. */
 GArray *subject_metrics(const Samples *samples);
 

@@ -46,6 +46,9 @@ static void add_plotted(const Samples *samples, GArray *found)
 GArray *subject_metrics(const Samples *samples)
 {
     GArray *found = choice_answer(samples);
+    if (found->len)
+        return found;
+
     for (const char **metric = samples->goal_metrics; metric && *metric; metric++)
         (void)look_up_stored(samples, *metric, found);
     if (!found->len)

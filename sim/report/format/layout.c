@@ -69,11 +69,14 @@ GPtrArray *layout_wrap(const char *text, guint width)
     g_autoptr(GString) line = g_string_new("");
     for (char **word = words; *word; word++) {
         if (!**word) continue;
-        if (line->len && layout_width(line->str) + 1 + layout_width(*word) > width) {
+
+        bool is_break = g_str_equal(*word, LINE_BREAK);
+        if (line->len && (is_break || layout_width(line->str) + 1 + layout_width(*word) > width)) {
             g_ptr_array_add(lines, g_strdup(line->str));
             g_string_truncate(line, 0);
         }
-        g_string_append_printf(line, "%s%s", line->len ? " " : "", *word);
+        if (!is_break)
+            g_string_append_printf(line, "%s%s", line->len ? " " : "", *word);
     }
     if (line->len) g_ptr_array_add(lines, g_strdup(line->str));
     return lines;

@@ -8,6 +8,7 @@
 #include <stdbool.h>
 
 #define NO_BREAK "\xc2\xa0"             /* a space at which no line break is allowed */
+#define LINE_BREAK "\u2028" /* as a word of its own, it ends a line in the heading of a table */
 
 /* Returns the number of terminal columns that the text needs.  Colour marks and combining characters need none. */
 guint layout_width(const char *text);

@@ -88,6 +88,9 @@ GArray *table_tabulars(const Table *table);
  * out, except the last.  What is wider than `width` continues below, with the row labels again. */
 void table_write_screen(const Table *table, guint width, GString *out);
 
+/* True if a screen of this width need not divide the table. */
+bool table_fits(const Table *table, guint width);
+
 /* Returns the number of rows, without the headings. */
 guint table_rows(const Table *table);
 

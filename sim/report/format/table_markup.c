@@ -8,8 +8,13 @@ enum { UNLIMITED = G_MAXINT };
 static void write_text(GString *out, const char *text, TableStyle style)
 {
     g_autofree char *trimmed = g_strstrip(g_strdup(text));
-    g_autofree char *safe = table_markup(trimmed, style);
-    g_string_append(out, safe);
+    g_auto(GStrv) lines = g_strsplit(trimmed, " " LINE_BREAK " ", -1);
+    for (char **line = lines; *line; line++) {
+        g_autofree char *safe = table_markup(*line, style);
+        if (line > lines)
+            g_string_append(out, style == TABLE_HTML ? " <br>" : ", ");
+        g_string_append(out, safe);
+    }
 }
 
 /* ---- Markdown ---- */

@@ -156,6 +156,12 @@ static guint labels_to_lift(const Table *table, guint width)
     return (guint)MAX(keeps_joined, 0);
 }
 
+bool table_fits(const Table *table, guint width)
+{
+    g_autoptr(GArray) parts = grid_parts(table, width);
+    return parts->len == 1;
+}
+
 void table_write_screen(const Table *table, guint width, GString *out)
 {
     guint lifted = labels_to_lift(table, width);

@@ -11,6 +11,7 @@
 #include "report/format/table.h"
 
 #define INTERVAL_HEADING "95\u00a0%\u00a0confidence interval"
+#define RANGE_HEADING "range of the\u00a0runs"
 #define INTERVAL_EQUAL_RUNS "same in all runs"
 #define INTERVAL_EXACT "exact"
 

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "report/judge/cell.h"
 #include "report/judge/causes.h"
 
 #include <string.h>
@@ -346,13 +347,14 @@ static bool write_scope(GString *out, const Samples *samples, const Cause *cause
         if (!runs || ++affected > MAX_VARIANTS_NAMED)
             continue;
 
+        g_autofree char *share = runs_share_text(samples, runs, finished_runs(samples, v));
         if (samples->variants->len == 1) {
-            g_string_append_printf(out, "in %u of %u runs", runs, finished_runs(samples, v));
+            g_string_append_printf(out, "in %s", share);
             continue;
         }
         g_string_append_printf(out, "%s%s", out->len ? ", " : "", samples_variant(samples, v));
         if (v < partial_end)
-            g_string_append_printf(out, " (%u of %u runs)", runs, finished_runs(samples, v));
+            g_string_append_printf(out, " (%s)", share);
     }
 
     if (affected > MAX_VARIANTS_NAMED)
@@ -374,9 +376,8 @@ static char *scope_in_prose(const Samples *samples, const Cause *cause)
         if (!runs || ++affected > MAX_VARIANTS_NAMED)
             continue;
 
-        GString *part = g_string_new("all runs");
-        if (runs < finished_runs(samples, v))
-            g_string_printf(part, "%u of %u runs", runs, finished_runs(samples, v));
+        g_autofree char *share = runs_share_text(samples, runs, finished_runs(samples, v));
+        GString *part = g_string_new(runs < finished_runs(samples, v) ? share : "all runs");
         if (samples->variants->len > 1)
             g_string_append_printf(part, " of \"%s\"", samples_label(samples, v));
         g_ptr_array_add(parts, g_string_free(part, FALSE));

@@ -47,6 +47,7 @@ enum {
     MARKS_SOME_RUNS = 1U << MARK_SOME_RUNS | 1U << MARK_UNDEFINED_RUNS,
     MARKS_STARRED =
         MARKS_PARTIAL | MARKS_SOME_RUNS | 1U << MARK_UNTIL_RESTART | 1U << MARK_ABSENCE | 1U << MARK_PENDING_TIME,
+    MARKS_OVERLOAD = 1U << MARK_OVERLOADED | 1U << MARK_BRIEF_OVERLOAD,
     MARKS_LOWER_BOUND = 1U << MARK_CUT_OFF | 1U << MARK_UNENDED | 1U << MARK_GROWING | 1U << MARK_ROUNDS_LEFT |
                         1U << MARK_BACKLOG | 1U << MARK_QUEUEING,
 };
@@ -58,6 +59,15 @@ typedef struct JudgedCell {
 } JudgedCell;
 
 JudgedCell cell_judge(const Samples *samples, guint variant, guint point, const char *metric);
+
+/* True with fewer than five replications.  Tables and figures then show the range of the runs, because an interval says little. */
+bool cells_show_ranges(const Samples *samples);
+
+/* Returns the estimate with that range in place of its interval, if cells_show_ranges(). */
+Estimate estimate_as_shown(const Samples *samples, Estimate estimate);
+
+/* Like cell_judge(), with such an estimate.  No verdict may rest on it. */
+JudgedCell cell_as_shown(const Samples *samples, guint variant, guint point, const char *metric);
 
 /* Returns static words that say why a cell has no number, such as "no delivery". */
 const char *cell_why_empty(const Samples *samples, guint variant, guint point, const char *metric);
@@ -73,7 +83,8 @@ const char *cell_symbols(const Samples *samples, guint variant, guint point, con
 /* The fewest and the most runs behind some values. */
 typedef struct {
     guint least, most;
-    bool is_pooled; /* the values are percentiles of all these runs together */
+    bool is_pooled;   /* the values are percentiles of all these runs together */
+    bool shows_range; /* see cells_show_ranges() */
 } RunCount;
 
 void run_count_include(RunCount *count, guint runs); /* ignores 0 */
@@ -81,7 +92,12 @@ void run_count_include(RunCount *count, guint runs); /* ignores 0 */
 /* Adds the runs that have a value of `metric`; all runs of the row if it is NULL or no metric of the results. */
 void run_count_add(RunCount *count, const Samples *samples, guint variant, guint point, const char *metric);
 RunCount run_count_of_all(const Samples *samples, const char *metric);
-const char *run_count_text(RunCount count); /* "10 runs" or "3 to 44 runs"; never freed */
+const char *run_count_text(RunCount count);   /* "10 runs" or "3 to 44 runs"; never freed */
+const char *run_count_spread(RunCount count); /* "95 % confidence intervals", or "the range of the runs" */
+
+/* Returns "3 of 10 runs".  Over several sweep points or cases, a count would add up their runs, so the text is "30 % of
+ * the runs" or "all runs".  Free it. */
+char *runs_share_text(const Samples *samples, size_t some, size_t all);
 
 /* ---- marks.c: symbols and footnotes ---- */
 

@@ -32,6 +32,8 @@ typedef struct {
     /* The first row that violates the expectation, else the first row. */
     const char *variant, *point; /* NULL if the expectation matches no row; the point is JSON */
     RowVerdict quoted;           /* only its metric is known if that row has no results */
+
+    struct GoalCell *cells; /* one for each variant, if the table of goals has this one (goal_rows.h); else NULL */
 } Verdict;
 
 /* Checks all expectations of the scenario, and returns a GArray with a Verdict for each, in file order.  Two values
@@ -101,5 +103,5 @@ const char *expectation_sign(const Expect *expect);
 char *expectation_condition(const Expect *expect);
 
 /* Returns NULL if all expectations hold.  Otherwise returns the error SIM_ERROR_EXPECTATION; its message has one line
- * for each expectation that fails. */
-GError *expectation_error(const Plan *plan, const Samples *samples, const GArray *verdicts);
+ * for each expectation that fails.  With `follows_table`, those that the table of goals explains share one. */
+GError *expectation_error(const Plan *plan, const Samples *samples, const GArray *verdicts, bool follows_table);

@@ -8,10 +8,23 @@
 #include "report/judge/proof.h"
 #include "report/stored/absence.h"
 #include "report/stored/lower_bound.h"
+#include "report/stored/sweep_scope.h"
 
-bool expectation_is_goal(const Expect *expect)
+const char *const goal_verdict_names[] = {
+    [GOAL_MET] = "met", [GOAL_NOT_PROVEN] = "not proven", [GOAL_MISSED] = "missed"
+};
+
+bool goals_form_table(const Samples *samples)
 {
-    if (expect->of || expect->where || expect->against)
+    for (guint point = 1; point < samples->points->len; point++)
+        if (sweep_case(samples, point) == sweep_case(samples, 0))
+            return false;
+    return true;
+}
+
+bool expectation_is_goal(const Expect *expect, const Samples *samples)
+{
+    if (expect->of || expect->against || (expect->where && !goals_form_table(samples)))
         return false;
 
     if (measure_better(expect->metric) == BETTER_HIGHER)
@@ -19,11 +32,11 @@ bool expectation_is_goal(const Expect *expect)
     return measure_better(expect->metric) == BETTER_LOWER && (expect->op == EXPECT_LE || expect->op == EXPECT_LT);
 }
 
-static GPtrArray *goals_of(const Plan *plan)
+static GPtrArray *goals_of(const Plan *plan, const Samples *samples)
 {
     GPtrArray *goals = g_ptr_array_new();
     for (guint i = 0; i < plan->expects->len; i++)
-        if (expectation_is_goal(plan->expects->pdata[i]))
+        if (expectation_is_goal(plan->expects->pdata[i], samples))
             g_ptr_array_add(goals, plan->expects->pdata[i]);
     return goals;
 }
@@ -67,27 +80,91 @@ static GoalRow combine(GoalRow first, GoalRow second)
     return worse;
 }
 
-void goal_rows_judge(const Plan *plan, Samples *samples)
+/* No value is the worst. */
+static bool is_worse(const Expect *goal, double value, double than)
+{
+    if (isnan(value) || isnan(than))
+        return !isnan(than);
+    return measure_better(goal->metric) == BETTER_HIGHER ? value < than : value > than;
+}
+
+static void cell_add(GoalCell *cell, const Expect *goal, RowVerdict verdict, const GoalRow *own)
+{
+    bool is_first = is_miss(own) ? !cell->missed_cases : !cell->cases;
+    bool competes = is_miss(own) || !cell->missed_cases;
+    if (is_first || (competes && is_worse(goal, verdict.observed.value, cell->worst.observed.value)))
+        cell->worst = verdict;
+
+    if (!cell->cases++)
+        cell->verdict = GOAL_MET;
+    cell->missed_cases += is_miss(own);
+    cell->is_miss_proven |= is_miss(own) && own->is_proven;
+    if (cell->missed_cases)
+        cell->verdict = GOAL_MISSED;
+    else if (!own->is_proven)
+        cell->verdict = GOAL_NOT_PROVEN;
+}
+
+/* Returns the index of the point in the plan; its count if the plan lacks the point. */
+static uint32_t planned_point(const Plan *plan, const Samples *samples, guint point)
+{
+    uint32_t found = 0;
+    while (found < plan->point_count && !g_str_equal(plan->points[found].json, samples_point(samples, point)))
+        found++;
+    return found;
+}
+
+/* `cells` has those of each goal, or NULL. */
+static GoalRow judge_row(const Plan *plan, const GPtrArray *goals, const Samples *samples, RowId row,
+                         GoalCell *const *cells)
+{
+    uint32_t point = *cells ? planned_point(plan, samples, row.point) : 0; /* only a table has goals with `where` */
+    GoalRow all = { OUTCOME_MET, .is_proven = true };
+    bool omits_publications = false;
+    for (guint i = 0; i < goals->len; i++) {
+        const Expect *goal = goals->pdata[i];
+        if (goal->where && (point == plan->point_count || !expectation_applies(goal, plan, 0, point)))
+            continue;
+
+        GoalRow own = judge_goal(goal, i, samples, row);
+        all = combine(all, own);
+        omits_publications |= goal_omits_publications(goal, samples, row);
+        if (cells[i])
+            cell_add(&cells[i][row.variant], goal, expectation_in_row(goal, samples, row), &own);
+    }
+
+    all.omits_publications = omits_publications && !is_miss(&all);
+    return all;
+}
+
+void goal_rows_judge(const Plan *plan, Samples *samples, GArray *verdicts)
 {
     g_clear_pointer(&samples->goal_rows, g_free);
     g_clear_pointer(&samples->goal_metrics, g_free);
 
     /* A search has left rows without runs, and has its own verdicts. */
-    g_autoptr(GPtrArray) goals = goals_of(plan);
+    g_autoptr(GPtrArray) goals = goals_of(plan, samples);
     if (!goals->len || inventory_is_of_search(samples->db))
         return;
 
+    g_autofree GoalCell **cells = g_new0(GoalCell *, goals->len);
     samples->goal_metrics = g_new0(const char *, goals->len + 1);
-    for (guint goal = 0; goal < goals->len; goal++)
-        samples->goal_metrics[goal] = g_intern_string(((const Expect *)goals->pdata[goal])->metric);
+    for (guint i = 0, goal = 0; goal < goals->len; i++) {
+        Verdict *verdict = &g_array_index(verdicts, Verdict, i);
+        if (verdict->expect != goals->pdata[goal])
+            continue;
+
+        /* A cell keeps this if the results lack its case. */
+        verdict->cells = goals_form_table(samples) ? g_new0(GoalCell, samples->variants->len) : NULL;
+        for (guint v = 0; verdict->cells && v < samples->variants->len; v++)
+            verdict->cells[v] =
+                (GoalCell){ GOAL_MISSED,
+                            .worst = { .row = { v, 0 }, .metric = verdict->expect->metric, .observed.value = NAN } };
+        cells[goal] = verdict->cells;
+        samples->goal_metrics[goal++] = g_intern_string(verdict->expect->metric);
+    }
 
     samples->goal_rows = g_new(GoalRow, row_count(samples));
-    FOR_ROWS (row, samples) {
-        GoalRow all = judge_goal(goals->pdata[0], 0, samples, row);
-        for (guint goal = 1; goal < goals->len; goal++)
-            all = combine(all, judge_goal(goals->pdata[goal], goal, samples, row));
-        for (guint goal = 0; goal < goals->len && !is_miss(&all); goal++)
-            all.omits_publications |= goal_omits_publications(goals->pdata[goal], samples, row);
-        samples->goal_rows[row_index(samples, row)] = all;
-    }
+    FOR_ROWS (row, samples)
+        samples->goal_rows[row_index(samples, row)] = judge_row(plan, goals, samples, row, cells);
 }

@@ -5,6 +5,7 @@
 
 #include "report/format/layout.h"
 #include "report/format/table.h"
+#include "report/judge/cell.h"
 #include "report/stored/headline.h"
 #include "report/stored/row_facts.h"
 #include "report/stored/sweep_scope.h"
@@ -14,16 +15,11 @@
 /* Returns a text such as "4 of 10 runs"; NULL if there are none.  Free it. */
 typedef char *RunsText(const Samples *samples, guint variant);
 
-static char *count_text(size_t count, size_t all)
+static char *count_text(const Samples *samples, size_t count, size_t all)
 {
     if (!count)
         return NULL;
-    if (all == 1)
-        return g_strdup("the run");
-
-    g_autofree char *some = measure_count((double)count);
-    g_autofree char *runs = measure_count((double)all);
-    return g_strdup_printf("%s of %s runs", some, runs);
+    return all == 1 ? g_strdup("the run") : runs_share_text(samples, count, all);
 }
 
 static char *growing_runs(const Samples *samples, guint variant)
@@ -44,7 +40,7 @@ static char *growing_runs(const Samples *samples, guint variant)
             return g_strdup("some or all runs");
         growing += MAX(losses.open, losses.lasting);
     }
-    return count_text(growing, all);
+    return count_text(samples, growing, all);
 }
 
 static char *undefined_runs(const Samples *samples, guint variant)
@@ -59,7 +55,7 @@ static char *undefined_runs(const Samples *samples, guint variant)
             all += runs;
         }
     }
-    return count_text(undefined, all);
+    return count_text(samples, undefined, all);
 }
 
 /* Returns a text such as `4 of 10 runs of "tree" and 1 of 10 runs of "mesh"`.  Free it. */

@@ -13,6 +13,9 @@ typedef struct {
 /* Returns the labelled set-up (SetupField *) of a report, or its brief form for the terminal.  Free the array. */
 GPtrArray *setup_fields(const Samples *samples, bool is_brief);
 
+/* The same, but the brief form describes overlays and protocols as a caption does. */
+GPtrArray *setup_terse_fields(const Samples *samples, bool is_brief);
+
 /* The fields from Network to Variants, without Sweep, for samples_of_plan(). */
 GPtrArray *setup_planned_fields(const Samples *samples, bool is_brief);
 

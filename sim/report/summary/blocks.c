@@ -50,7 +50,7 @@ void setup_add_to_document(Document *document, const Samples *samples)
 
 /* ---- tables ---- */
 
-static void add_headings(Table *table, const SummaryColumn *column)
+static void add_headings(Table *table, const Samples *samples, const SummaryColumn *column)
 {
     const char *value =
         metric_text(measure_find(column->metric ? column->metric : ""), METRIC_HISTOGRAM) ? "value" : "mean";
@@ -62,7 +62,7 @@ static void add_headings(Table *table, const SummaryColumn *column)
         table_column(table, column->is_text ? 'l' : 'r', column->heading, column->has_intervals ? value : "");
 
     if (column->has_intervals)
-        table_column(table, 'l', column->group ? column->group : column->heading, INTERVAL_HEADING);
+        table_column(table, 'l', column->group ? column->group : column->heading, cell_interval_heading(samples));
 }
 
 /* The marks of a row follow its variant, or else its first number. */
@@ -107,7 +107,7 @@ Table *summary_make_table(const Summary *summary, const GPtrArray *columns)
     if (summary->section_heading)
         table_column(table, 'l', summary->section_heading, "");
     for (guint c = 0; c < columns->len; c++)
-        add_headings(table, columns->pdata[c]);
+        add_headings(table, samples, columns->pdata[c]);
 
     for (guint i = 0; i < summary->rows->len; i++)
         add_row(table, summary, columns, i);
@@ -119,17 +119,38 @@ static void add_table(Document *document, const Summary *summary, const SummaryT
     Summary view = summary_with_rows_of(summary, table);
     Table *cells = summary_make_table(&view, table->columns);
     table_add_notes(cells, table->footnotes);
+    if (summary->omits_details)
+        table_join_last_columns(cells, 1); /* so that a screen rather lifts the labels than divides the table */
 
     document_table(document, has_title ? table->caption : NULL, cells);
     if (table->subject)
         document_table_label(document, table->subject);
 }
 
-void summary_add_tables(Document *document, const Summary *summary, bool have_titles)
+static bool has_subject(const Summary *summary, const char *subject)
 {
     for (guint i = 0; i < summary->tables->len; i++)
+        if (g_strcmp0(((const SummaryTable *)summary->tables->pdata[i])->subject, subject) == 0)
+            return true;
+    return false;
+}
+
+void summary_add_tables(Document *document, const Summary *summary, bool have_titles)
+{
+    for (guint i = 0; i < (summary->has_answer ? 1 : summary->tables->len); i++)
         add_table(document, summary, summary->tables->pdata[i], have_titles);
-    document_add_notes(document, summary->footnotes);
+    if (!summary->has_answer)
+        document_add_notes(document, summary->footnotes);
+    else if (!has_subject(summary, "further"))
+        document_table_label(document, "further"); /* documents refer to the metrics of `answer` by it */
+}
+
+void summary_add_details(Document *document, const Summary *summary)
+{
+    for (guint i = 1; summary->has_answer && i < summary->tables->len; i++)
+        add_table(document, summary, summary->tables->pdata[i], true);
+    if (summary->has_answer)
+        document_add_notes(document, summary->footnotes);
 }
 
 static const SummaryTable *first_table(const Summary *summary)
@@ -141,15 +162,19 @@ static const SummaryTable *first_table(const Summary *summary)
     return summary->tables->pdata[0];
 }
 
+void summary_add_caption(Document *document, const Samples *samples)
+{
+    g_autofree char *setup = setup_caption(samples, NULL, NULL);
+    g_autofree char *runs = setup_runs(samples);
+    g_autofree char *caption = g_strdup_printf("%s. %s", runs, setup);
+    document_table_caption(document, caption);
+}
+
 Document *summary_main_table(const Summary *summary)
 {
-    g_autofree char *setup = setup_caption(summary->samples, NULL, NULL);
-    g_autofree char *runs = setup_runs(summary->samples);
-    g_autofree char *caption = g_strdup_printf("%s. %s", runs, setup);
-
     Document *document = document_new();
     add_table(document, summary, first_table(summary), true);
-    document_table_caption(document, caption);
+    summary_add_caption(document, summary->samples);
     document_table_label(document, "");
     return document;
 }
@@ -170,13 +195,15 @@ static bool has_incomplete_work(const Samples *samples)
     return choice_of_models(samples) && account_is_recorded(samples) && states->len > 1;
 }
 
-static void add_next_commands(Document *document, const Samples *samples, const char *directory, const char *files)
+static void add_next_commands(Document *document, const Summary *summary, const char *directory, const char *files)
 {
+    const Samples *samples = summary->samples;
     g_autofree char *stored = layout_shell_path(directory);
     g_autofree char *plugins = plugin_options_here(samples->db);
     const char *source = files ? files : stored;
 
-    document_closing(document, "The results are in %s.", directory);
+    const char *hint = summary->omits_details && !files ? " The option --details adds further tables." : "";
+    document_closing(document, "The results are in %s.%s", directory, hint);
     document_command(document, "draw the figures", "banyan plot %s%s", source, plugins);
     if (samples->variants->len > 1)
         document_command(document, "test the differences", "banyan compare %s%s", source, plugins);
@@ -186,7 +213,9 @@ static void add_next_commands(Document *document, const Samples *samples, const 
                          "banyan why %s%s", stored, plugins);
     if (has_incomplete_work(samples))
         document_command(document, "explain what was not completed", "banyan why %s%s", stored, plugins);
-    if (files)
+    if (files && summary->omits_details)
+        document_command(document, "show further tables", "banyan run %s%s --details", source, plugins);
+    else if (files)
         document_command(document, "show all metrics", "banyan run %s%s --all", source, plugins);
     document_command(document, "define the columns", "banyan explain summary");
 }
@@ -195,15 +224,17 @@ Document *summary_document(const Summary *summary, const GArray *verdicts, const
 {
     const Samples *samples = summary->samples;
     Document *document = document_new();
-    setup_add_to_document(document, samples);
+    setup_add_fields(document, samples, summary->omits_details ? setup_terse_fields : setup_fields);
     if (!samples->metrics->len)
         return document;
 
-    summary_add_tables(document, summary, summary->tables->len > 1 || headline_has_window(samples));
+    summary_add_tables(document, summary,
+                       summary->tables->len > 1 || (headline_has_window(samples) && !summary->has_answer));
+    summary_add_details(document, summary);
     traffic_add_to_document(document, samples);
     goals_add_sentence(document, samples, verdicts, true);
     if (verdicts)
         doubts_state_of_goals(document, samples);
-    add_next_commands(document, samples, directory, files);
+    add_next_commands(document, summary, directory, files);
     return document;
 }

@@ -14,8 +14,14 @@ void setup_add_fields(Document *document, const Samples *samples, SetupFields *f
 /* Makes a table with the labels of the summary's rows, and these columns (SummaryColumn *). */
 Table *summary_make_table(const Summary *summary, const GPtrArray *columns);
 
-/* Adds all tables of the summary with their notes. */
+/* Adds the table of `answer` with its notes, or else all tables of the summary. */
 void summary_add_tables(Document *document, const Summary *summary, bool have_titles);
+
+/* Adds the tables that `answer` has replaced. */
+void summary_add_details(Document *document, const Summary *summary);
+
+/* Gives the table that was added last a caption with the runs and the set-up. */
+void summary_add_caption(Document *document, const Samples *samples);
 
 /* Returns the main table alone, with the set-up in its caption, for the user's own paper. */
 Document *summary_main_table(const Summary *summary);

@@ -2,11 +2,7 @@
 #include "report/summary/builder_private.h"
 
 #include "core/metric_text.h"
-#include "core/units.h"
-#include "report/answer/answer.h"
 #include "report/format/layout.h"
-#include "report/stored/look_up.h"
-#include "report/stored/settings.h"
 
 TableBuilder builder_begin(Summary *summary)
 {
@@ -19,22 +15,11 @@ TableBuilder builder_begin(Summary *summary)
 
 /* ---- columns ---- */
 
-bool builder_is_asked(const TableBuilder *builder, const char *metric)
-{
-    g_autoptr(GArray) asked = choice_answer(builder->samples);
-    for (guint i = 0; i < asked->len; i++)
-        if (g_str_equal(samples_metric(builder->samples, g_array_index(asked, guint, i)), metric))
-            return true;
-    return false;
-}
-
 SummaryColumn *builder_add(TableBuilder *builder, const char *metric, guint options)
 {
     if (!g_hash_table_add(builder->shown, g_strdup(metric)))
         return NULL;
 
-    if (builder_is_asked(builder, metric))
-        options |= COLUMN_INTERVALS;
     SummaryColumn *column = column_of_metric(builder->summary, metric, options);
     g_ptr_array_add(builder->columns, column);
     return column;
@@ -59,19 +44,6 @@ void builder_add_unless_zero(TableBuilder *builder, const char *metric, guint op
     if (g_hash_table_add(builder->shown, g_strdup(metric)) &&
         !g_ptr_array_find_with_equal_func(builder->zeros, heading, g_str_equal, NULL))
         g_ptr_array_add(builder->zeros, g_steal_pointer(&heading));
-}
-
-void builder_add_answers(TableBuilder *builder)
-{
-    const char *answer = settings_of_experiment(builder->samples, "answer");
-    g_auto(GStrv) names = parse_list(answer ? answer : "");
-    for (char **name = names; *name; name++) {
-        g_autoptr(GArray) found = g_array_new(FALSE, FALSE, sizeof(guint));
-        if (!look_up_stored(builder->samples, *name, found))
-            builder_add(builder, *name, 0);
-        for (guint i = 0; i < found->len; i++)
-            builder_add(builder, samples_metric(builder->samples, g_array_index(found, guint, i)), COLUMN_INTERVALS);
-    }
 }
 
 void builder_add_group(TableBuilder *builder, const char *group)
@@ -104,13 +76,6 @@ static void explain_zeros(TableBuilder *builder, GPtrArray *footnotes)
     g_ptr_array_set_size(builder->zeros, 0);
 }
 
-/* A table with nothing else keeps its columns, because documents refer to its label. */
-static void omit_answered(const TableBuilder *builder)
-{
-    if (builder->answers && !columns_have_all(builder->answers->columns, builder->columns))
-        columns_remove(builder->columns, builder->answers->columns);
-}
-
 SummaryTable *builder_end_table(TableBuilder *builder, const char *subject, const char *caption)
 {
     GPtrArray *tables = builder->summary->tables;
@@ -119,7 +84,6 @@ SummaryTable *builder_end_table(TableBuilder *builder, const char *subject, cons
     if (!builder->columns->len)
         return NULL;
 
-    omit_answered(builder);
     SummaryTable *table = g_new(SummaryTable, 1);
     *table = (SummaryTable){ .caption = caption, .subject = subject, .columns = builder->columns };
     builder->columns = g_ptr_array_new_with_free_func(column_free);

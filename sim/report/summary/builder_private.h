@@ -5,8 +5,6 @@
 
 enum { MAX_PARTS = 12 }; /* node sets, workloads or sections with columns of their own */
 
-#define ANSWER_CAPTION "The metrics that the scenario asks for"
-
 typedef struct {
     Summary *summary;
     const Samples *samples;
@@ -15,17 +13,12 @@ typedef struct {
     guint marks;        /* of the finished tables */
     guint sections;     /* the number of wanted columns that are about one section each */
     GPtrArray *zeros;   /* the headings (char *) of the columns that this table omits, because they are always 0 */
-
-    SummaryTable *answers; /* the table of `answer`, if one precedes the main table */
 } TableBuilder;
 
 TableBuilder builder_begin(Summary *summary);
 void builder_end(TableBuilder *builder);
 
-/* True if `[scenario] answer` names the metric. */
-bool builder_is_asked(const TableBuilder *builder, const char *metric);
-
-/* Returns the new column, or NULL if the metric has one already.  A metric that is asked for gets its intervals. */
+/* Returns the new column, or NULL if the metric has one already. */
 SummaryColumn *builder_add(TableBuilder *builder, const char *metric, guint options);
 
 /* The same with a heading below that of a group, which may be NULL. */
@@ -34,13 +27,17 @@ void builder_add_named(TableBuilder *builder, const char *metric, const char *gr
 /* A metric that is 0 in all runs is only named in a footnote. */
 void builder_add_unless_zero(TableBuilder *builder, const char *metric, guint options);
 
-void builder_add_answers(TableBuilder *builder);
-
 /* Adds the metrics that declare this group (METRIC_SUMMARY).  One that has no total gets a column per section. */
 void builder_add_group(TableBuilder *builder, const char *group);
 
 /* Makes a table of the columns that were added since the last one.  Returns NULL if there are none. */
 SummaryTable *builder_end_table(TableBuilder *builder, const char *subject, const char *caption);
+
+/* ---- answer_table.c ---- */
+
+/* Returns false if the scenario has no `answer`.  Unless `width` is 0, it omits the intervals that a screen has no room for.
+ * Sets *marks to those of the table. */
+bool answer_add_table(Summary *summary, guint width, guint *marks);
 
 /* ---- multicast.c ---- */
 

@@ -108,11 +108,16 @@ char *cell_heading(const Samples *samples, const char *metric, Scale scale)
     return table_clean(heading->str);
 }
 
+const char *cell_interval_heading(const Samples *samples)
+{
+    return cells_show_ranges(samples) ? RANGE_HEADING : INTERVAL_HEADING;
+}
+
 /* ---- values ---- */
 
 CellText cell_text(const Samples *samples, guint variant, guint point, const char *metric, Scale scale)
 {
-    JudgedCell cell = cell_judge(samples, variant, point, metric);
+    JudgedCell cell = cell_as_shown(samples, variant, point, metric);
     if (cell.marks & 1U << MARK_NO_VALUE)
         return value_missing(cell_why_empty(samples, variant, point, metric));
 

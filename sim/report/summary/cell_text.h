@@ -13,3 +13,6 @@ char *cell_heading(const Samples *samples, const char *metric, Scale scale);
 /* The value with its interval and its own marks, or the reason why there is none.  The marks of the row
  * (marks_of_row()) are left out. */
 CellText cell_text(const Samples *samples, guint variant, guint point, const char *metric, Scale scale);
+
+/* The heading of the intervals of cell_text(), which are ranges with few runs. */
+const char *cell_interval_heading(const Samples *samples);

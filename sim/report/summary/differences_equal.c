@@ -45,7 +45,8 @@ static char *widest_interval(const Samples *samples, const ComparedQuantity *qua
         }
     }
 
-    g_auto(CellText) cell = cell_text(samples, widest.variant, widest.point, quantity->metric, quantity->scale);
+    JudgedCell judged = cell_judge(samples, widest.variant, widest.point, quantity->metric);
+    g_auto(CellText) cell = value_cell(&judged.estimate, quantity->scale, "");
     return width > 0 && cell.interval ? value_with_unit(cell.interval, quantity->scale) : NULL;
 }
 

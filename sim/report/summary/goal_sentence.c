@@ -80,8 +80,7 @@ static char *metric_name(const Samples *samples, const char *metric)
     return g_strdup_printf("\"%s\"", heading);
 }
 
-/* Says how the judged value differs from that which the tables show first. */
-static const char *difference_to_tables(const Samples *samples, const Expect *goal)
+const char *goal_difference_to_tables(const Samples *samples, const Expect *goal)
 {
     if (expectation_has_mean_cost(goal, samples))
         return " (mean of the runs)";
@@ -92,8 +91,7 @@ static const char *difference_to_tables(const Samples *samples, const Expect *go
     return headline_has_window(samples) && !goal_has_windows(goal) && !has_own_window ? " (whole stream)" : "";
 }
 
-/* Such as "at least 99 %". */
-static char *limit_text(const Samples *samples, const Expect *goal)
+char *goal_limit_text(const Samples *samples, const Expect *goal)
 {
     static const char *const bounds[] = {
         [EXPECT_LT] = "less than", [EXPECT_LE] = "at most", [EXPECT_GT] = "more than", [EXPECT_GE] = "at least"
@@ -107,9 +105,9 @@ static char *limit_text(const Samples *samples, const Expect *goal)
 /* `previous` may be NULL.  After "a ratio of at least 95 % and", a bare "at most 4" would seem to limit the ratio. */
 static char *goal_text(const Samples *samples, const Expect *goal, const Expect *previous)
 {
-    g_autofree char *limit = limit_text(samples, goal);
+    g_autofree char *limit = goal_limit_text(samples, goal);
     g_autofree char *name = metric_name(samples, goal->metric);
-    const char *rest = difference_to_tables(samples, goal);
+    const char *rest = goal_difference_to_tables(samples, goal);
 
     if (takes_article(goal->metric))
         return g_strdup_printf("%s %s of %s%s", strchr("aeio", *name) ? "an" : "a", name, limit, rest);
@@ -299,6 +297,10 @@ static size_t fewest_random_runs(const Sentence *sentence)
             continue;
 
         for (guint goal = 0; goal < sentence->verdicts->len; goal++) {
+            const GoalCell *cells = g_array_index(sentence->verdicts, Verdict, goal).cells;
+            if (goal_at(sentence, goal)->where && cells[row.variant].worst.row.point != row.point)
+                continue;
+
             size_t runs = proof_random_runs(goal_at(sentence, goal), samples, row);
             if (runs && (!fewest || runs < fewest))
                 fewest = runs;
@@ -307,26 +309,20 @@ static size_t fewest_random_runs(const Sentence *sentence)
     return fewest;
 }
 
-static void add_unseen_miss(Document *document, const Sentence *sentence)
+char *goal_unseen_miss(const Samples *samples, const GArray *verdicts)
 {
-    size_t runs = fewest_random_runs(sentence);
+    size_t runs = fewest_random_runs(&(Sentence){ samples, verdicts, NULL });
     if (!runs)
-        return;
+        return NULL;
 
     double period = floor(1 / goal_miss_bound(runs));
     g_autofree char *count = measure_grouped((double)runs);
     g_autofree char *rarity = measure_grouped(period);
     g_autofree char *rate = period < 2 ? g_strdup("in most runs") : g_strdup_printf("once in %s runs", rarity);
-    document_line(document, "A miss that none of the %s runs has shown could still occur %s.", count, rate);
+    return g_strdup_printf("A miss that none of the %s runs has shown could still occur %s.", count, rate);
 }
 
 /* ---- the whole text ---- */
-
-static int by_goals_met(gconstpointer a, gconstpointer b, gpointer samples)
-{
-    return goals_are_met(samples, series_row(*(Series *const *)b, 0)) -
-           goals_are_met(samples, series_row(*(Series *const *)a, 0));
-}
 
 void goal_add_lines(Document *document, const Samples *samples, const GArray *verdicts)
 {
@@ -337,9 +333,6 @@ void goal_add_lines(Document *document, const Samples *samples, const GArray *ve
         scales[goal] = cell_scale(samples, goal_at(&sentence, goal)->metric);
 
     g_autoptr(Study) study = study_new(samples);
-    if (samples->points->len == 1)
-        g_ptr_array_sort_with_data(study->series, by_goals_met, (gpointer)samples);
-
     g_autoptr(GPtrArray) texts = g_ptr_array_new_with_free_func(g_free);
     for (guint s = 0; s < study->series->len; s++)
         g_ptr_array_add(texts, series_text(&sentence, study, study->series->pdata[s]));
@@ -355,5 +348,8 @@ void goal_add_lines(Document *document, const Samples *samples, const GArray *ve
             g_string_append_printf(title, ". By %s", range);
         study_add_lines(document, study, title->str, texts);
     }
-    add_unseen_miss(document, &sentence);
+
+    g_autofree char *unseen = goal_unseen_miss(samples, verdicts);
+    if (unseen)
+        document_line(document, "%s", unseen);
 }

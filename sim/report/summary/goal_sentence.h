@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* The lines on goals, for `run`, `compare` and the report:
+/* The lines on goals over a sweep, for `run`, `compare` and the report:
  *
  *     The goal is a delivery ratio of at least 99 %. By fanout from 2 to 8:
  *       push  not met up to fanout 4 (98.5 %); met from 5 on (99.4 %; not proven at 5)
@@ -10,6 +10,15 @@
 
 /* Needs samples->goal_rows, and the `verdicts` on the goals from the same expectation_judge(). */
 void goal_add_lines(Document *document, const Samples *samples, const GArray *verdicts);
+
+/* Returns the limit with its unit, such as "at least 99 %".  Free it. */
+char *goal_limit_text(const Samples *samples, const Expect *goal);
+
+/* Says how the judged value differs from that of the tables, as in " (mean of the runs)"; "" if it does not. */
+const char *goal_difference_to_tables(const Samples *samples, const Expect *goal);
+
+/* Returns a sentence if one of these goals (Verdict) allows no miss, and is met by random runs; else NULL.  Free it. */
+char *goal_unseen_miss(const Samples *samples, const GArray *verdicts);
 
 /* Returns a limit with all its digits, without the unit of `scale`.  Free it. */
 char *goal_digits(double value, Scale scale);

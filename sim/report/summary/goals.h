@@ -4,7 +4,7 @@
 #include "report/document/document.h"
 #include "report/stored/samples.h"
 
-/* Says which rows meet the goals (goal_sentence.h), and then how many other expectations are met, and which fail.
+/* Says which rows meet the goals (goal_table.h, goal_sentence.h), and then how many other expectations are met, and which fail.
  * Without `counts_met_claims`, it mentions these others only if one fails. */
 void goals_add_sentence(Document *document, const Samples *samples, const GArray *verdicts, bool counts_met_claims);
 

@@ -132,7 +132,7 @@ static Table *list_new(const Summary *summary, ListLayout layout)
         g_autofree char *label = layout_variant(samples_label(summary->samples, variant), variant);
         table_column(table, 'r', layout.variants > 1 ? label : alone, "");
         if (layout.has_intervals)
-            table_column(table, 'l', INTERVAL_HEADING, "");
+            table_column(table, 'l', cell_interval_heading(summary->samples), "");
     }
 
     if (has_meanings(layout))

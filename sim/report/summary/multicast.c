@@ -13,20 +13,6 @@
 
 #define MESSAGE_COST "all_messages_per_delivery"
 
-/* ---- the table of `answer` ---- */
-
-/* Puts a table before the one that is being built, with the metrics of `answer` that this one lacks. */
-static void lead_with_answers(TableBuilder *builder)
-{
-    TableBuilder answers = builder_begin(builder->summary);
-    builder_add_answers(&answers);
-    columns_remove(answers.columns, builder->columns);
-
-    builder->answers = builder_end_table(&answers, "answer", ANSWER_CAPTION);
-    builder->marks |= answers.marks;
-    builder_end(&answers);
-}
-
 /* ---- the leading table ---- */
 
 /* Adds ", worst 10 s" between two texts, if the results lead with a window.  The result is interned. */
@@ -50,6 +36,8 @@ static void add_headline(TableBuilder *builder)
         g_ptr_array_add(builder->columns, counts);
     if (has_window)
         builder_add_named(builder, "delivery_ratio", NULL, "whole stream (%)");
+    if (summary_shows_late(samples))
+        builder_add(builder, LATE_RATIO, 0);
     if (headline_needs_end(samples))
         builder_add_named(builder, HEADLINE_END, NULL, "at the end (%)");
 }
@@ -93,7 +81,7 @@ static void add_costs(TableBuilder *builder)
 {
     const SummaryColumn *messages = builder_add(builder, MESSAGE_COST, 0);
     const SummaryColumn *bytes = builder_add(builder, headline_cost(builder->samples), 0);
-    if (bytes && print_the_same(messages, bytes) && !builder_is_asked(builder, bytes->metric))
+    if (bytes && print_the_same(messages, bytes))
         g_ptr_array_remove_index(builder->columns, builder->columns->len - 1);
 }
 
@@ -115,7 +103,6 @@ static void add_main_table(TableBuilder *builder)
     add_interruption(builder);
     add_costs(builder);
 
-    lead_with_answers(builder);
     SummaryTable *table = builder_end_table(builder, "results", main_caption(builder->samples));
     table->is_headline = true;
     if (headline_has(builder->samples, HEADLINE_INTERRUPTION))
@@ -167,10 +154,6 @@ static void add_members_table(TableBuilder *builder)
 
 static void add_further_table(TableBuilder *builder)
 {
-    builder_add_answers(builder);
-    bool had_answers = builder->columns->len > 0;
-    g_ptr_array_set_size(builder->columns, 0); /* the first table has them */
-
     const double least_shown = 0.01;
     bool has_stayed =
         !headline_fails_in_mid_stream(builder->samples) && late_crash_effect(builder->samples) >= least_shown;
@@ -179,8 +162,6 @@ static void add_further_table(TableBuilder *builder)
     builder_add_group(builder, SUMMARY_IF_MEASURED);
 
     SummaryTable *table = builder_end_table(builder, "further", "Further metrics");
-    if (!table && had_answers && builder->answers)
-        builder->answers->subject = "further"; /* documents refer to these metrics by this LaTeX label */
     if (table && has_stayed && !notes_group_has(builder->samples, "session"))
         notices_add(
             table->footnotes, NOTICE_FOOTNOTE,

@@ -5,6 +5,7 @@
 #include "report/stored/joined.h"
 #include "report/stored/repeat.h"
 #include "report/stored/supplied.h"
+#include "report/summary/blocks.h"
 #include "report/summary/listing.h"
 #include "report/traffic.h"
 #include "web/page/page_private.h"
@@ -26,6 +27,8 @@ static void add_tables(const Page *page)
 {
     Passage *passage = document_passage(page->document);
     guint before = document_count(page->document, FLOAT_TABLE);
+
+    summary_add_details(page->document, page->summary);
 
     g_autoptr(GArray) further = further_metrics(page);
     if (further->len) {

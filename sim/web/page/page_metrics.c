@@ -51,7 +51,7 @@ static void fit_axis(MetricChart *chart, const GArray *variants, const bool *sho
     Extent means = EXTENT_EMPTY, bands = EXTENT_EMPTY;
     for (guint i = 0, points = chart->samples->points->len; i < variants->len * points; i++) {
         JudgedCell cell =
-            cell_judge(chart->samples, g_array_index(variants, guint, i / points), i % points, chart->metric);
+            cell_as_shown(chart->samples, g_array_index(variants, guint, i / points), i % points, chart->metric);
         if (!shown[i % points] || !cell.estimate.count)
             continue;
 
@@ -73,7 +73,7 @@ static void fit_axis(MetricChart *chart, const GArray *variants, const bool *sho
 static void add_cell(JsonBuilder *json, const MetricChart *chart, guint variant, guint point, guint *marks)
 {
     Scale scale = chart->axis.scale;
-    JudgedCell cell = cell_judge(chart->samples, variant, point, chart->metric);
+    JudgedCell cell = cell_as_shown(chart->samples, variant, point, chart->metric);
     g_auto(CellText) text = cell_text(chart->samples, variant, point, chart->metric, scale);
     if (text.is_empty) {
         json_builder_add_null_value(json);
@@ -103,7 +103,7 @@ static void add_cells(JsonBuilder *json, const MetricChart *chart, GPtrArray *fo
 
     json_add(json, "], missing: [");
     for (guint i = 0; i < count; i++) {
-        const char *missing = cell_judge(samples, i / points, i % points, chart->metric).missing;
+        const char *missing = cell_as_shown(samples, i / points, i % points, chart->metric).missing;
         json_add(json, "%s", missing ? missing : "");
     }
 
@@ -131,7 +131,8 @@ static void add_metric(JsonBuilder *json, const MetricChart *chart)
     add_cells(json, chart, footnotes);
 
     RunCount runs = run_count_of_all(chart->samples, chart->metric);
-    const char *interval = chart->has_intervals ? " with its 95\u00a0% confidence interval" : "";
+    const char *spread = runs.shows_range ? " with their range" : " with its 95\u00a0% confidence interval";
+    const char *interval = chart->has_intervals ? spread : "";
     g_autofree char *of_runs =
         g_strdup_printf("%s %s%s.", runs.is_pooled ? "Pooled over" : "Mean of", run_count_text(runs), interval);
     json_add(json, "runs: %s, notes: [", runs.most > 1 ? of_runs : "");

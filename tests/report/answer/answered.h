@@ -45,7 +45,7 @@ static inline void judge_goals(Samples *samples)
     g_autoptr(GError) error = NULL;
     g_autoptr(Plan) plan = plan_parse(text, strlen(text), "s.ini", NULL, &error);
     g_assert_no_error(error);
-    goal_rows_judge(plan, samples);
+    g_array_unref(expectation_judge(plan, samples));
 }
 
 static inline Overview *overview_of(Samples *samples)

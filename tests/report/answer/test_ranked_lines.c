@@ -124,7 +124,7 @@ static void a_lead_in_the_tail_needs_a_share_that_is_near_the_level(void)
     static const Described rows[] = {
         /* Without a miss among n trials, the interval begins near 1 - 3.7 / n. */
         { LOSSY RUNS(4, 10) "row b" RUNS(4, 12),
-          "* b within 12.0 ms. Tail * Not proven: the order of a and b in Tail.*" },
+          "* b within 12.0 ms. Tail * Not proven: the order of a and b after a rare outage in Tail.*" },
         { LOSSY RUNS(40, 10) "row b" RUNS(40, 12), "!*the order of*" },
         { LOSSY HALF(10) "row b" HALF(12), "!*the order of*" },
     };

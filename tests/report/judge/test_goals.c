@@ -209,7 +209,7 @@ static void a_goal_has_its_verdict(void)
         g_autoptr(Plan) plan = plan_with(row->goal);
         g_autoptr(Samples) samples = invent(row->results);
         g_autoptr(GArray) verdicts = expectation_judge(plan, samples);
-        g_autoptr(GError) error = expectation_error(plan, samples, verdicts);
+        g_autoptr(GError) error = expectation_error(plan, samples, verdicts, false);
         g_autoptr(GPtrArray) notes = expectation_notes(plan, samples, verdicts);
         const Verdict *verdict = &g_array_index(verdicts, Verdict, 0);
 

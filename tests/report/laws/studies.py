@@ -102,3 +102,22 @@ def with_and_without_source(seed):
     for number, goal in enumerate(goals):
         text += "".join(expect(f"{case}-{number}", *goal, f"where = case={case}") for case in ("spared", "hit"))
     return text
+
+
+def with_goals_for_cases(seed):
+    """In the case "empty", no receiver is up, so no goal has a value.  Each goal is repeated as in Study."""
+    draw = random.Random(f"cases {seed}")
+    text = stream(draw, seed, draw.choice([3, 6]), "")
+    text += "".join(variant(name, protocol) for name, protocol in zip(NAMES, draw.sample(PROTOCOLS[:8], 3)))
+    text += lines("[case calm]; [case rough]; failure.g.kind = crash; failure.g.count = 2; failure.g.at = 2.53 s")
+    cases = ["calm", "rough"]
+    if seed % 3 == 0:
+        text += lines("[case empty]; failure.g.kind = crash; failure.g.nodes = 1 .. 11")
+        cases.append("empty")
+
+    text += expect("last", "publications", "ge", "0", f"of = {NAMES[0]}")
+    for number, where in enumerate(["", *(f"where = case={case}" for case in cases)]):
+        goal = draw_goal(draw)
+        text += expect(f"g{number}", *goal, where)
+        text += "".join(expect(f"g{number}-{name}", *goal, f"of = {name}; {where}") for name in NAMES)
+    return text

@@ -14,11 +14,12 @@ import statistics
 import rows
 from document_reader import NUMBER, VALUE, detailed_tables, markdown_tables, markdown_text, number
 from lab import SLOW, banyan, check, end, is_near, query, write
-from studies import NAMES, Study, with_and_without_source
+from studies import NAMES, Study, with_and_without_source, with_goals_for_cases
 
 UNITS = 1, 100, 1e-3, 1e-6, 1 / 60e3  # printed per exported unit
 PERCENTILE = re.compile(r"latency_\w*p\d+_ms|percentile\(.*\)")
 PLOTTED = {"delivery_ratio": (100,), "latency_p99_ms": (1, 1e-3)}
+VERDICTS = "met", "not proven", "missed"
 applied = collections.Counter()  # how often each law had something to check
 
 
@@ -143,13 +144,13 @@ def numbers_of_row(row, times):
 
 
 def table_and_answer(results, screen, scenario):
-    """The last table is the overview, which has the variants point by point.  The answer follows it."""
+    """The overview has the variants point by point.  The goals and the answer follow it."""
     times = json.loads(call("compare", results.name, "--metric", "delivery_ratio", "--format", "json")).get("times")
     if not times:
         return
 
     known, seen = collections.defaultdict(list), collections.Counter()
-    for cells in markdown_tables(screen)[-1].rows:
+    for cells in markdown_tables(screen)[len(detailed_tables(screen))].rows:
         name, _ = rows.values_of(cells)
         row = results.of_variant(name)[seen[name]]
         seen[name] += 1
@@ -173,6 +174,48 @@ def table_and_answer(results, screen, scenario):
                 if (not is_among(printed, given, [1, 1000])
                         and not any(is_among(printed, known[name]) for name in names)):
                     yield f"no export of {names} has {printed}: {item}"
+
+
+def worst_verdict(verdicts):
+    return max(verdicts, key=VERDICTS.index)
+
+
+def table_of_goals(results):
+    """The export also has a claim NAME-VARIANT for each cell, which is judged apart from the table."""
+    goals = [goal for goal in results.export["expectations"] if "cells" in goal]
+    if not goals:
+        return
+
+    done = banyan("run", f"{results.name}.ini", "-o", results.name, "--format", "markdown")
+    table = markdown_tables(done.stdout)[-1]
+    if table != markdown_tables(results.compare())[-1]:
+        yield f"`compare` lacks the table {table}"
+
+    overall = []
+    for name, *printed in table.rows:
+        cells = [next(cell for cell in goal["cells"] if cell["variant"] == name) for goal in goals]
+        overall.append(worst_verdict(cell["verdict"] for cell in cells))
+        if len(goals) > 1 and printed[-1] != overall[-1]:
+            yield f"{name} has the verdicts {cells}, but {printed}"
+
+        for goal, cell, value, verdict in zip(goals, cells, printed[::2], printed[1::2]):
+            applied["cell"] += 1
+            applied["cell: no value" if cell["value"] is None else f"cell: {cell['verdict']}"] += 1
+            digits = re.search(NUMBER, value)
+            has_value = is_among(digits[0], [cell["value"]]) if digits else cell["value"] is None
+            if not has_value or not verdict.startswith(cell["verdict"]):
+                yield f"the cell {cell} of {goal['name']} is printed as {value}, {verdict}"
+
+            holds, is_proven = results.verdicts[f"{goal['name']}-{name}"]
+            if cell["verdict"] != VERDICTS[2 - holds - is_proven]:
+                yield f"the cell {cell} of {goal['name']} differs from its claim: {holds, is_proven}"
+
+    if overall != sorted(overall, key=VERDICTS.index) or len(overall) != len(goals[0]["cells"]):
+        yield f"the variants are missing, or out of order: {table.rows}"
+    if "missed" in overall and done.returncode != 3:
+        yield f"a cell is missed, but the status is {done.returncode}"
+    if done.returncode == 3 and "missed" not in overall and results.verdicts["last"][0]:
+        yield "nothing is missed, but the status is 3"
 
 
 # ---- the other laws ----
@@ -249,8 +292,11 @@ def try_study(study, seed):
     yield "the exports agree", exports(results)
     yield "a figure has the values of the exports", figures(results)
     yield "so have the table and the answer", table_and_answer(results, screen, text)
+    yield "so has the table of goals", table_of_goals(results)
     yield "the better variant is better in its row", better_in_its_row(screen)
     yield "the causes add up to the misses", causes_add_up(results, seed)
+
+    yield "so has a table of goals for single cases", table_of_goals(Results(with_goals_for_cases(seed), "cases"))
 
     applied["idle key"] += study.drop_lines(lines_named(warnings, ".*no effect"))
     twin = Results(study.text(order=-1), "twin")
@@ -272,6 +318,6 @@ for seed in range(first, last + 1):
 
 count = last - first + 1
 check(applied["study"] >= 0.8 * count, f"`check` has accepted {applied['study']} of {count} studies")
-check(count < 10 or (len(applied) == 11 and min(applied.values()) >= count / 8),
+check(count < 10 or (len(applied) == 16 and min(applied.values()) >= count / 8),
       f"each law had something to check: {dict(applied)}")
 end()

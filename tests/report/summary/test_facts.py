@@ -109,7 +109,7 @@ def notes():
                  "[variant drops]\nnetwork.queue = 30 kB\n[variant large]\noverlay.nodes = 6\n"
                  "[sweep]\nnetwork.upload = 1 Mbit/s, 2 Mbit/s\n")
     equal(re.findall("^(?:note|warning): .*", screen(star), re.M),
-          ["warning: drops (2 of 4 runs), large: overloaded: for example, with large, upload = 1 Mbit/s, node 0 "
+          ["warning: drops (50 % of the runs), large: overloaded: for example, with large, upload = 1 Mbit/s, node 0 "
            "needs 4 Mbit/s, but its uplink has 1 Mbit/s."], "overload, overflow and the early end are one cause")
     equal(banyan("run", star, "-o", "out", "--strict").returncode, 2, "which still fails --strict")
 
@@ -120,7 +120,7 @@ def notes():
 
     with open(star, "a", encoding="utf-8") as file:
         file.write("[variant last]\noverlay.nodes = 3\n")
-    has(screen(star), r"large \(4 of 4 runs\), last \(2 of 4 runs\)", "a count belongs to one variant")
+    has(screen(star), r"large \(all runs\), last \(50 % of the runs\)", "a count belongs to one variant")
 
 
 def proof_in_json():

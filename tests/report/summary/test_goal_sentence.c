@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* The lines on goals, for invented results. */
+/* The table of goals and the lines on a sweep, for invented results. */
 #include "core/fault.h"
 #include "report/answer/doubts.h"
 #include "report/described.h"
@@ -20,6 +20,7 @@
 #define JUST_MET "latency_p99_ms: 97 98 99;"
 #define JUST_MISSED "latency_p99_ms: 101 102 103;"
 #define MISSED "latency_p99_ms: 102 103 104;"
+#define TWICE(results) AT(a, 4) results AT(a, 5) results
 #define SESSION(mean) "; row a {\"failure.f.session\": \"exponential(" #mean " s)\"};"
 #define ARITY(variant, arity) "; row " #variant " {\"overlay.arity\": " #arity "};"
 #define UPLOAD(rate) "; row a {\"network.upload\": \"" rate "\"};"
@@ -49,18 +50,19 @@ static void describe(Samples *samples, GString *out)
     goals_add_sentence(document, samples, verdicts, false);
     doubts_state_of_goals(document, samples);
     g_autofree char *screen = document_terminal(document, SCREEN_WIDTH, false);
-    g_autoptr(GRegex) blanks = g_regex_new("\\s+", 0, 0, NULL);
+    g_autoptr(GRegex) blanks = g_regex_new("(\\s|─)+", 0, 0, NULL);
     g_autofree char *line = g_regex_replace_literal(blanks, screen, -1, 0, " ", 0, NULL);
-    g_string_append(out, g_strstrip(line));
+    g_string_append(out, g_strdelimit(g_strstrip(line), "?", '%')); /* "?" is a wildcard of the patterns */
 }
 
 static void only_limits_on_the_better_side_are_goals(void)
 {
     static const Described rows[] = {
-        { MET FAST, "The goal is a latency p99 of at most 100 ms: met (97.0 ms)." },
-        { "messages: 5 5" CHEAP, "The goal is less than 1,000 for \"messages*\": met (5)." },
-        { "delivery_ratio: 1/1" EXACT GOAL(e, delivery_ratio, gt, 99.995 %), "* more than 99.995 %: met (100.0 %)." },
-        { "bytes_per_byte: 2/1 4/2" GOAL(e, bytes_per_byte, le, 3), "*(mean of the runs):*" },
+        { MET FAST, "Goals fast latency* at most 100 ms ms verdict 97.0 met" },
+        { "messages: 5 5" CHEAP, "* messages* less than 1,000 value verdict 5 met" },
+        { "delivery_ratio: 1/1" EXACT GOAL(e, delivery_ratio, gt, 99.995 %),
+          "* more than 99.995 % % verdict 100.0 met" },
+        { "bytes_per_byte: 2/1 4/2" GOAL(e, bytes_per_byte, le, 3), "*(mean of the runs) at most 3 *" },
         { MET GOAL(e, latency_p99_ms, ge, 5), "none" },
         { MET GOAL(e, latency_p99_ms, eq, 97), "none" },
         { MET GOAL(e, latency_p99_ms, within, 0..100), "none" },
@@ -68,8 +70,8 @@ static void only_limits_on_the_better_side_are_goals(void)
         { "publications: 5" GOAL(e, publications, le, 9), "none" },
         { MET FAST "of = a", "none" },
         { MET FAST "against = b", "none" },
-        { MET FAST "where = network.loss=0", "none" },
-        { MET FAST GOAL(e, latency_p99_ms, ge, 5), "The goal is * at most 100 ms: met (97.0 ms). * Failed: e." },
+        { AT(a, 4) MET AT(a, 5) MET FAST "where = network.loss=0", "none" },
+        { MET FAST GOAL(e, latency_p99_ms, ge, 5), "* 97.0 met * Failed: e." },
         { MET META("planned", "4 0 0") FAST, "none" },
     };
     EACH_ROW (row, rows)
@@ -79,25 +81,23 @@ static void only_limits_on_the_better_side_are_goals(void)
 static void the_interval_proves_a_hit_or_a_miss(void)
 {
     static const Described rows[] = {
-        { JUST_MET FAST, "*: met (98.0 ms). Not proven: the verdict.*" },
-        { JUST_MISSED FAST, "*: not met (102 ms). Not proven: the verdict.*" },
-        { MISSED FAST, "*: not met (103 ms)." },
-        { "latency_p99_ms: 5" FAST, "*: met (*). Not proven: the verdict.*" },
-        { "latency_p99_ms: 500" FAST, "*: not met (*). Not proven: the verdict.*" },
-        { "latency_p99_ms: 5" EXACT FAST, "*: met (5.00 ms)." },
-        { "latency_p99_ms: 500" EXACT FAST, "*: not met (500 ms)." },
-        { "fifo_violations: 0 1" GOAL(e, fifo_violations, le, 0), "*: not met (0.500)." },
-        { "messages: 1 1" FAST, "*: not met (no value)." },
+        { JUST_MET FAST, "* 98.0 not proven *" },
+        { JUST_MISSED FAST, "* 102 missed% *" },
+        { MISSED FAST, "* 103 missed" },
+        { "latency_p99_ms: 5" FAST, "* not proven *" },
+        { "latency_p99_ms: 500" FAST, "* missed% *" },
+        { "latency_p99_ms: 5" EXACT FAST, "* 5.00 met" },
+        { "latency_p99_ms: 500" EXACT FAST, "* 500 missed" },
+        { "fifo_violations: 0 1" GOAL(e, fifo_violations, le, 0), "* 0.500 missed" },
+        { "messages: 1 1" FAST, "* no value missed" },
         { "outage_ms: 5*3; recovered_share: 1 0 1" GOAL(e, outage_ms, le, 9),
-          "*: not met because the value is still growing (* ms)." },
-        { "outage_ms: 50*3; recovered_share: 1 0 1" GOAL(e, outage_ms, le, 9), "*: not met (>50.0 ms)." },
-        { "delivery_gap_max_ms: 5 5; delivery_gap_open: 0 1" GOAL(e, delivery_gap_max_ms, le, 9),
-          "*). Not proven: the verdict.*" },
-        { "delivery_ratio: 10/100*30" GOAL(e, delivery_ratio, ge, 0.9), "*: not met (10.0 %)." },
-        { "delivery_ratio: 10/100*30" PENDING GOAL(e, delivery_ratio, ge, 0.9),
-          "*: not met (*). Not proven: the verdict.*" },
-        { "outage_ms: 9.001*3; recovered_share: 1 0 1" GOAL(e, outage_ms, le, 9), "*: not met (>9.001 ms)." },
-        { MET "overloaded_nodes: 1*3" FAST, "*: met with a latency that is still growing (*97.0 ms; overloaded)." },
+          "* missed *is missed: 1 of 3 runs never recover." },
+        { "outage_ms: 50*3; recovered_share: 1 0 1" GOAL(e, outage_ms, le, 9), "* >50.0 missed > *" },
+        { "delivery_gap_max_ms: 5 5; delivery_gap_open: 0 1" GOAL(e, delivery_gap_max_ms, le, 9), "* not proven *" },
+        { "delivery_ratio: 10/100*30" GOAL(e, delivery_ratio, ge, 0.9), "* 10.0 missed" },
+        { "delivery_ratio: 10/100*30" PENDING GOAL(e, delivery_ratio, ge, 0.9), "* missed% *" },
+        { "outage_ms: 9.001*3; recovered_share: 1 0 1" GOAL(e, outage_ms, le, 9), "* >9.001 missed > *" },
+        { MET "overloaded_nodes: 1*3" FAST, "* 97.0! met ! Overloaded*" },
     };
     EACH_ROW (row, rows)
         check_description(row, describe);
@@ -108,15 +108,15 @@ static void random_runs_only_bound_the_rate_of_misses(void)
 {
     static const Described rows[] = {
         { "delivery_ratio: 9/9*10" ALL,
-          "*: met (100.0 %). A miss that none of the 10 runs has shown could still occur once in 3 runs." },
+          "* 100.0 met A miss that none of the 10 runs has shown could still occur once in 3 runs." },
         { "fifo_violations: 0*100" GOAL(e, fifo_violations, le, 0), "* of the 100 runs * once in 33 runs." },
-        { "delivery_ratio: 9/9 9/9" ALL, "*: met (100.0 %). A miss that none of the 2 runs * in most runs." },
+        { "delivery_ratio: 9/9 9/9" ALL, "* 100.0 met A miss that none of the 2 runs * in most runs." },
         { "row a; delivery_ratio: 9/9*100; row b; delivery_ratio: 9/9*10; row c; delivery_ratio: 8/9*5" ALL,
-          "* c not met (88.9 %) A miss that none of the 10 runs *" },
-        { "delivery_ratio: 9/9*10" EXACT ALL, "*: met (100.0 %)." },
-        { "delivery_ratio: 9/9" ALL, "*: met (*). Not proven: the verdict.*" },
-        { "delivery_ratio: 9/9 8/9" ALL, "*: not met (94.4 %)." },
-        { "delivery_ratio: 9/9*10" GOAL(e, delivery_ratio, ge, 0.1), "*: met (100.0 %)." },
+          "* c 88.9 missed A miss that none of the 10 runs *" },
+        { "delivery_ratio: 9/9*10" EXACT ALL, "* 100.0 met" },
+        { "delivery_ratio: 9/9" ALL, "* not proven *" },
+        { "delivery_ratio: 9/9 8/9" ALL, "* 94.4 missed" },
+        { "delivery_ratio: 9/9*10" GOAL(e, delivery_ratio, ge, 0.1), "* 100.0 met" },
         { "delivery_ratio: 9/9*5" ALL, "* of the 5 runs * once in 2 runs." },
     };
     EACH_ROW (row, rows)
@@ -126,15 +126,14 @@ static void random_runs_only_bound_the_rate_of_misses(void)
 static void a_latency_names_the_share_that_it_covers(void)
 {
     static const Described rows[] = {
-        { MET "delivery_ratio: 0.982*3" FAST, "*: met only for the 98.2 % that arrive (97.0* ms)." },
-        { MET "delivery_ratio: 0.99*3" FAST, "*: met (97.0 ms)." },
-        { MISSED "delivery_ratio: 0.5*3" FAST, "*: not met (103* ms)." },
-        { MET "delivery_ratio: 0.982*3" FAST GOAL(e, delivery_ratio, ge, 0.5),
-          "*: met (latency p99 97.0* ms, delivery ratio 98.2 %)." },
+        { MET "delivery_ratio: 0.982*3" FAST, "* 97.0* missed* is missed: only 98.2 % arrive." },
+        { MET "delivery_ratio: 0.99*3" FAST, "* 97.0 met" },
+        { MISSED "delivery_ratio: 0.5*3" FAST, "* 103* missed *" },
+        { MET "delivery_ratio: 0.982*3" FAST GOAL(e, delivery_ratio, ge, 0.5), "* 97.0* met 98.2 met met *" },
         { AT(a, 4) MET "delivery_ratio: 0.9*3" AT(a, 5) JUST_MET "delivery_ratio: 0.8*3" FAST,
-          "*: met throughout only for the 80.0 to 90.0 % that arrive (at worst 98.0* ms at nodes = 5). Not proven: the verdict at 5.*" },
+          "*: not met (at best 90 % arrive at nodes = 4)." },
         { "completion_mean_ms: 5*3; completed_ratio: 0.5*3" GOAL(e, completion_mean_ms, le, 9),
-          "*: met only for 50.0 % of the observations (*" },
+          "* missed* only 50 % of the observations count." },
     };
     EACH_ROW (row, rows)
         check_description(row, describe);
@@ -143,15 +142,18 @@ static void a_latency_names_the_share_that_it_covers(void)
 static void several_goals_get_one_verdict(void)
 {
     static const Described rows[] = {
-        { MET "messages: 5*3" FAST CHEAP,
-          "The goals are a latency * and a value of less than *: met (latency p99 97.0 ms, \"messages*\" 5)." },
-        { JUST_MET "messages: 5*3" FAST CHEAP, "*: met (*). Not proven: the verdict.*" },
-        { JUST_MET "messages: 5*3" CHEAP FAST, "*: met (*). Not proven: the verdict.*" },
-        { JUST_MET "messages: 2000*3" FAST CHEAP, "*: not met (\"messages*\" 2,000)." },
-        { MISSED "messages: 2000*3" FAST CHEAP, "*: not met (latency p99 103 ms)." },
-        { JUST_MISSED "messages: 2000*3" FAST CHEAP, "*: not met (\"messages*\" 2,000)." },
-        { MET FAST GOAL(e, latency_p99_ms, lt, 50), "* of less than 50 ms: not met (latency p99 97.0 ms)." },
-        { JUST_MISSED "messages: 5*3" CHEAP FAST, "*: not met (latency p99 102 ms). Not proven: the verdict.*" },
+        { TWICE(MET "messages: 5*3") FAST CHEAP, "The goals are a latency * and a value of less than *: met throughout "
+                                                 "(latency p99 97.0 ms, \"messages*\" 5)." },
+        { TWICE(JUST_MET "messages: 5*3") FAST CHEAP, "*: met throughout (*). Not proven: the verdict*" },
+        { TWICE(JUST_MET "messages: 5*3") CHEAP FAST, "*: met throughout (*). Not proven: the verdict*" },
+        { TWICE(JUST_MET "messages: 2000*3") FAST CHEAP, "*: not met (\"messages*\" 2,000)." },
+        { TWICE(MISSED "messages: 2000*3") FAST CHEAP, "*: not met (latency p99 103 ms)." },
+        { TWICE(JUST_MISSED "messages: 2000*3") FAST CHEAP, "*: not met (\"messages*\" 2,000)." },
+        { TWICE(MET) FAST GOAL(e, latency_p99_ms, lt, 50), "* of less than 50 ms*: not met (latency p99 97.0 ms)." },
+        { TWICE(JUST_MISSED "messages: 5*3") CHEAP FAST, "*: not met (latency p99 102 ms). Not proven: the verdict*" },
+        { MET "messages: 5*3" FAST CHEAP, "* 97.0 met 5 met met" },
+        { JUST_MET "messages: 5*3" FAST CHEAP, "* 98.0 not proven 5 met not proven *" },
+        { JUST_MET "messages: 2000*3" FAST CHEAP, "* 98.0 not proven 2,000 missed missed *" },
     };
     EACH_ROW (row, rows)
         check_description(row, describe);
@@ -177,13 +179,12 @@ static void each_series_gets_its_borders(void)
           "*By mean session from 90 s to 10 s: met down to 30 s (97.0 ms); not met from 20 s down (103 ms)." },
         { UPLOAD("unlimited") MET UPLOAD("5 Mbit/s") MET UPLOAD("2 Mbit/s") MISSED FAST,
           "*: upload* = 2 Mbit/s* not met (103 ms) upload* = 5 Mbit/s* met (97.0 ms) upload* = unlimited* met (97.0 ms)" },
-        { "row a;" MET "row b;" MISSED "row c;" MET FAST, "*: a met (97.0 ms) c met (97.0 ms) b not met (103 ms)" },
+        { "row a;" MET "row b;" MISSED "row c;" MET FAST, "* a 97.0 met c 97.0 met b 103 missed" },
         { "[variant b]; overlay.kind = ring; [variant a]; overlay.kind = kary-tree; [sweep]; overlay.arity = 2, 3" ARITY(
               a, 2) MET ARITY(a, 3) MISSED ARITY(b, 2) MET ARITY(b, 3) MET FAST,
           "*: a met at children = 2 (97.0 ms); not met at 3 (103 ms) b met throughout (97.0 ms)" },
         { FOUR(x, MISSED) "row w;" JUST_MISSED "row y;" MET "row z;" JUST_MET FAST,
-          "*: y met (97.0 ms) z met (98.0 ms) * x4 not met (103 ms) w not met (102 ms) "
-          "Not proven: the verdict on w; the verdict on z." },
+          "* y 97.0 met z 98.0 not proven x1 103 missed * x4 103 missed w 102 missed% *" },
         { BOTH(4, 2) MISSED BOTH(4, 3) MISSED BOTH(5, 2) MISSED BOTH(5, 3) MET FAST,
           "*: children = 2 not met (103 ms) children = 3 not met at nodes = 4 (103 ms); met at 5 (97.0 ms)" },
         { BOTH(4, 2) MISSED BOTH(5, 3) MET FAST,

@@ -77,7 +77,7 @@ def rare_damage_counts():
 def a_repeated_row_adds_no_runs():
     shown = document(RELAY + "[scenario] replications = 3 [variant chain] label = chain "
                      "[variant tree] overlay.kind = kary-tree [sweep] overlay.arity = 2, 3")
-    check('3 of 3 runs of "chain"' in shown, "a variant that ignores the swept key has its runs counted once", shown)
+    check('all runs of "chain"' in shown, "a variant that ignores the swept key has its runs counted once", shown)
 
 
 def a_growing_value_can_win():

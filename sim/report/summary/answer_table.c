@@ -1,0 +1,107 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The table of `[scenario] answer`, which replaces the default tables. */
+#include "core/units.h"
+#include "report/answer/answer.h"
+#include "report/stored/account.h"
+#include "report/stored/headline.h"
+#include "report/stored/look_up.h"
+#include "report/stored/settings.h"
+#include "report/stored/work.h"
+#include "report/summary/blocks.h"
+#include "report/summary/builder_private.h"
+#include "report/summary/messaging.h"
+
+static void add_once(GPtrArray *metrics, const char *metric)
+{
+    gpointer name = (gpointer)g_intern_string(metric);
+    if (!g_ptr_array_find(metrics, name, NULL))
+        g_ptr_array_add(metrics, name);
+}
+
+static void add_with_late(GPtrArray *metrics, const Samples *samples, const char *metric)
+{
+    add_once(metrics, metric);
+    if (g_str_equal(metric, "delivery_ratio") && summary_shows_late(samples))
+        add_once(metrics, LATE_RATIO);
+}
+
+static void add_headline(GPtrArray *metrics, const Samples *samples, bool by_sender)
+{
+    if (!exchange_leads_with_work(samples)) {
+        if (samples_has_value(samples, "delivery_ratio") || headline_is_absent(samples))
+            add_with_late(metrics, samples, headline_metric(samples));
+        return;
+    }
+
+    g_autoptr(GPtrArray) senders = messaging_compared_senders(samples);
+    for (guint i = 0; i < senders->len; i++)
+        for (const char *const *share = work_metrics(samples); measure_is_share(*share); share++)
+            add_once(metrics, account_metric(*share, by_sender ? senders->pdata[i] : NULL));
+}
+
+bool summary_shows_late(const Samples *samples)
+{
+    return measure_is_built_in(LATE_RATIO) && samples_range(samples, LATE_RATIO).max > 0;
+}
+
+GPtrArray *summary_answer_metrics(const Samples *samples, bool by_sender)
+{
+    const char *answer = settings_of_experiment(samples, "answer");
+    if (!answer || !*answer)
+        return NULL;
+
+    GPtrArray *metrics = g_ptr_array_new();
+    add_headline(metrics, samples, by_sender);
+
+    g_auto(GStrv) names = parse_list(answer);
+    for (char **name = names; *name; name++) {
+        g_autoptr(GArray) found = g_array_new(FALSE, FALSE, sizeof(guint));
+        if (!look_up_stored(samples, *name, found))
+            add_once(metrics, *name);
+        for (guint i = 0; i < found->len; i++)
+            add_with_late(metrics, samples, samples_metric(samples, g_array_index(found, guint, i)));
+    }
+    return metrics;
+}
+
+/* The last columns lose their intervals first. */
+static void fit_width(const TableBuilder *builder, guint width)
+{
+    for (guint c = builder->columns->len; c-- > 0;) {
+        g_autoptr(Table) table = summary_make_table(builder->summary, builder->columns);
+        if (table_fits(table, width))
+            return;
+        ((SummaryColumn *)builder->columns->pdata[c])->has_intervals = false;
+    }
+}
+
+bool answer_add_table(Summary *summary, guint width, guint *marks)
+{
+    const Samples *samples = summary->samples;
+    g_autoptr(GPtrArray) metrics = summary_answer_metrics(samples, true);
+    if (!metrics || !samples->metrics->len)
+        return false;
+
+    TableBuilder builder = builder_begin(summary);
+    for (guint i = 0; i < metrics->len; i++)
+        builder_add(&builder, metrics->pdata[i], COLUMN_INTERVALS);
+    if (headline_has_window(samples) && !exchange_leads_with_work(samples)) {
+        g_autofree char *heading = g_strdup_printf("delivery ratio, %s (%%)", headline_window_words(samples));
+        column_rename(builder.columns->pdata[0], NULL, heading);
+    }
+    if (width)
+        fit_width(&builder, width);
+
+    SummaryTable *table = builder_end_table(&builder, "answer", "The metrics that the scenario asks for");
+    table->is_headline = true;
+    if (work_is_measured(samples))
+        messaging_explain_reading(samples, table->footnotes);
+    if (samples_has_value(samples, "delivery_ratio")) {
+        notes_on_intervals(summary, table->footnotes);
+        notes_on_reading(samples, table->footnotes);
+    }
+
+    *marks = builder.marks;
+    builder_end(&builder);
+    return true;
+}

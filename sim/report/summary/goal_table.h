@@ -1,0 +1,21 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The table of goals, for `run`, `compare`, `plot` and the report.  It has a row for each variant:
+ *
+ *                     budget                  tail
+ *               inter-site traffic        latency p99
+ *                  at most 5 MB          at most 200 ms
+ *                  in case quiet         in every case
+ *               ───────────────────   ────────────────────
+ *     variant       MB   verdict       ms   verdict           all goals
+ *     ─────────────────────────────────────────────────────────────────
+ *     cluster     4.93   met           95   met               met
+ *     broker    217      missed       387   missed in burst   missed */
+#pragma once
+#include "report/document/document.h"
+#include "report/stored/samples.h"
+
+/* Adds the table with the label "goals".  `goals` are the verdicts (Verdict) that have cells. */
+void goal_table_add(Document *document, const Samples *samples, const GArray *goals);
+
+/* Returns the table alone, with the set-up in its caption; NULL if no Verdict has cells.  `verdicts` may be NULL. */
+Document *goal_table_alone(const Samples *samples, const GArray *verdicts);

@@ -1,0 +1,94 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The table of goals, for chains and stars whose latencies are known."""
+import json
+import re
+import shutil
+import subprocess
+
+from document_reader import markdown_tables
+from lab import banyan, check, end, equal, text, write
+
+HEAD = """[scenario]
+replications = 2
+[overlay]
+nodes = 11
+[protocol]
+kind = tree
+[workload news]
+kind = publish
+publications = 10
+size = 1 kB
+[case near]
+network.latency = 10 ms
+[case middle]
+network.latency = 40 ms
+[case far]
+network.latency = 100 ms
+"""
+DESIGNS = "[variant chain]\noverlay.kind = chain\n[variant star]\noverlay.kind = star\n"
+
+
+def goal(name, metric, value, more=""):
+    return f"[expect {name}]\nmetric = {metric}\nop = le\nvalue = {value}\n{more}\n"
+
+
+def read(path):
+    with open(path, encoding="utf-8") as file:
+        return file.read()
+
+
+write("s.ini", HEAD + DESIGNS + goal("near", "latency_max_ms", "0.1 s", "where = case=near")
+      + goal("one", "latency_max_ms", "500 ms") + goal("two", "latency_max_ms", 200) + goal("all", "bytes", "0.2 MB"))
+done = banyan("run", "s.ini", "--format", "markdown")
+table = markdown_tables(done.stdout)[-1]
+equal([[cell.replace(".0", "") for cell in row] for row in table.rows],
+      [["star", "10", "met", "100", "met", "100", "met", "100", "met", "met"],
+       ["chain", "100", "met", "1,000", "missed in far", "1,000", "missed in 2 cases", "100", "met", "missed"]],
+      "a cell has the worst value of its cases, and the design that meets all goals comes first")
+check("near" in table.headings[1].partition(",")[2], "a heading names the case of its goal", table.headings)
+check(done.returncode == 3 and re.fullmatch(r".* one and two\n", done.stderr), "one line names the missed goals",
+      done.stderr)
+
+check(table in markdown_tables(text("compare", "s.ini", "--format", "markdown")), "`compare` has the same table")
+text("plot", "s.ini", "--metric", "delivery_ratio")
+equal(markdown_tables(read("results/s/plots/goals.table.md")), [table], "`plot` writes it")
+text("report", "s.ini", "--format", "markdown", "-o", "report.md")
+equal(markdown_tables(read("report.md"))[0], table, "the report begins with it")
+
+write("sweep.ini", HEAD + DESIGNS + goal("one", "latency_max_ms", 500) + "[sweep]\noverlay.nodes = 4, 11\n")
+check("cells" not in json.loads(banyan("run", "sweep.ini", "--format", "json").stdout)["expectations"][0],
+      "a sweep has no such table")
+
+# ---- units of limits ----
+
+for metric, limit, number in [("bytes", "1.1 MB", 1100000), ("bytes", "2 KiB", 2048), ("latency_max_ms", "1.1 s", 1100),
+                              ("upload_peak_mbit_s", "300 kbit/s", 0.3), ("upload_peak_mbit_s", "2 Gbit/s", 2000)]:
+    write("unit.ini", HEAD + DESIGNS + goal("g", metric, limit))
+    export = json.loads(banyan("run", "unit.ini", "--format", "json").stdout)
+    equal(export["expectations"][0]["expected"], f"le {number}", f"{limit} is {number} for {metric}")
+
+done = banyan("check", write("unit.ini", HEAD + DESIGNS + goal("g", "bytes", "2 Mbit/s")))
+check(done.returncode == 2 and re.search(r"unit\.ini:\d+.*kB", done.stderr), "another quantity is refused, with the units",
+      done.stderr)
+
+# ---- twelve variants and eight goals ----
+
+METRICS = ("latency_max_ms", "latency_p99_ms", "latency_mean_ms", "latency_p50_ms", "hops_mean", "hops_max", "bytes",
+           "bytes_per_byte")
+write("large.ini", HEAD + "".join(f"[variant tree_of_{arity}]\noverlay.kind = kary-tree\noverlay.arity = {arity}\n"
+                                  for arity in range(1, 13)).replace("arity = 1\n", "arity = 2\n")
+      + "".join(goal(f"goal_{place}&%", metric, 3 if "hops" in metric else 150) for place, metric in enumerate(METRICS)))
+screen = banyan("run", "large.ini").stdout
+goals = screen[screen.index("goal_0"):]
+check(max(map(len, goals.splitlines())) <= 80 and len(re.findall(r"\b(?:met|missed)\b", goals)) == 12 * 9,
+      "a screen of 80 columns has all verdicts", goals)
+
+if shutil.which("pdflatex"):
+    text("plot", "large.ini", "--metric", "delivery_ratio")
+    write("paper.tex", r"\documentclass{article}\begin{document}See Table~\ref{tab:large-goals}."
+                       r"\input{results/large/plots/goals.table.tex}\end{document}")
+    for _ in range(2):
+        latex = subprocess.run(["pdflatex", "-interaction=nonstopmode", "paper.tex"], capture_output=True, check=False)
+    log = latex.stdout.decode(errors="replace")
+    check(latex.returncode == 0 and not re.search("Overfull|too large|undefined", log), "the table fits the page", log)
+end()
