@@ -2,6 +2,7 @@
 """Poison messages, the delivery limit and the visibility timeout.  The expected values are computed by hand;
 tests/real/quorum compares the limit with RabbitMQ."""
 import math
+from pathlib import Path
 
 from lab import ask, banyan, check, end, equal, near, says, text, write
 from rows import STATES, run, scenario, values
@@ -41,7 +42,8 @@ def measure(metrics, *lines):
 
 def poison():
     stream = "producer p: poison = 10 %; count = 2000; arrivals = 200 /s\nconsumer c: service-time = 1 ms"
-    made, rejected, completed, last = measure("producer_poison work_rejected work_completed producer_last_s", BROKER, stream)
+    made, rejected, completed, last = measure("producer_poison work_rejected work_completed producer_last_s",
+                                              BROKER, stream)
     near(made, 200, "a tenth of the messages is poison", absolute=3 * math.sqrt(2000 * 0.1 * 0.9))
     equal((rejected, completed), (made, 2000 - made), "exactly these are rejected")
     equal(measure("producer_last_s", BROKER, stream, "producer p: poison = 0"), last, "poison changes no arrival")
@@ -70,23 +72,24 @@ def limits():
                   "producer p: poison = 0; persistent = yes\nconsumer c: service-time = 5 s",
                   "failure f: kind = broker-kill; target = b; at = 1 s; until = 2 s"), (1, 1, 1, 0),
           "a crash of the broker counts, and loses no dead letter")
-    equal(measure("consumer_taken queue_moved consumer_poison_loops", QUEUE, CRASH, BACKOUT, "producer p: poison = 100 %"),
-          (3, 1, 0), "a queue sets the message aside after three crashes")
+    equal(measure("consumer_taken queue_moved consumer_poison_loops", QUEUE, CRASH, BACKOUT,
+                  "producer p: poison = 100 %"), (3, 1, 0), "a queue sets the message aside after three crashes")
 
 
 def loops():
     taken, looping = measure("consumer_taken consumer_poison_loops", BROKER, REQUEUE, "scenario: drain = 0 s")
     near(taken, 20_000 / 102, "a loop takes the service time and a round trip, until the run ends", absolute=1)
     equal(looping, 1, "it is counted")
-    check("[consumer c]" in text("why", "out") and "delivery-limit" in text("why", "out"), "why names it, and the remedy")
+    check("[consumer c]" in text("why", "out") and "delivery-limit" in text("why", "out"),
+          "why names it, and the remedy")
     trials = ask("why", file(BROKER, REQUEUE, "producer p: poison = 50 %; count = 10"))["messaging"][0]["trials"]
     equal([(trial["without"], trial["completed_ratio"]["p"]) for trial in trials[1:]], [(["producer.p.poison"], 1)],
           "without the poison, all messages complete")
     equal(measure("consumer_poison_loops", BROKER, "amqp-queue b.q: dead-letter-exchange = b", LIMIT), 1,
           "the limit does not end a cycle of dead letters")
 
-    near(measure("consumer_taken", BROKER, REQUEUE, "scenario: drain = 0 s\nconsumer c: service-time = 0 s"), 20_000 / 2,
-         "without a service time, the latency paces it, after the handshakes", absolute=10)
+    near(measure("consumer_taken", BROKER, REQUEUE, "scenario: drain = 0 s\nconsumer c: service-time = 0 s"),
+         20_000 / 2, "without a service time, the latency paces it, after the handshakes", absolute=10)
     says(2, "no time passes", "without a latency either, it is an error", "run",
          file(QUEUE, REQUEUE, "producer p: poison = 100 %\nconsumer c: service-time = 0 s",
               "process worker: node = 0; count = 50"), "-o", "out", "--fresh", "-j", 1, "--replications", 1)
@@ -99,7 +102,8 @@ def visibility():
     counts = "consumer_taken queue_timeouts queue_delivered work_completed"
     equal(measure(counts, QUEUE, SLOW), (4, 3, 1, 1), "a job of 100 s begins at 0, 30, 60 and 90 s")
     equal(measure(counts, QUEUE, SLOW, "process worker: node = 0"), (4, 3, 1, 1), "also on the node of the queue")
-    equal(measure(counts, QUEUE, SLOW, "queue q: visibility-timeout = 1 h"), (1, 0, 1, 1), "a long timeout repeats nothing")
+    equal(measure(counts, QUEUE, SLOW, "queue q: visibility-timeout = 1 h"), (1, 0, 1, 1),
+          "a long timeout repeats nothing")
     equal(measure(counts + " queue_queued", QUEUE, SLOW, "process worker: count = 1"), (1, 1, 1, 1, 0),
           "a late acknowledgement removes a message that waits")
     near(measure("completion_mean_ms", QUEUE, SLOW), 100_000, "the first execution completes it", absolute=20)
@@ -110,6 +114,20 @@ def visibility():
     equal(measure("consumer_taken queue_dropped", QUEUE, SLOW,
                   "failure f: kind = crash; nodes = 0; at = 40 s; recover-after = 1 s"), (2, 1),
           "a crash of the queue ends the timeouts")
+
+
+def chart_of(*lines):
+    run(file(*lines), "--format", "none")
+    text("plot", "out")
+    return Path("out/plots/sequence.svg").read_text(encoding="utf-8")
+
+
+def charts():
+    check("delivery limit" in chart_of(BROKER, REQUEUE, LIMIT), "a chart shows where the limit drops a message")
+    check("visibility timeout" in chart_of(QUEUE, SLOW), "and a timeout")
+    check("poison message" in chart_of(BROKER, CRASH, LIMIT,
+                                       "producer p: poison = 0.05 %; count = 10000; arrivals = 1 ms",
+                                       "consumer c: service-time = 0.5 ms; prefetch = 10"), "and a late first crash")
 
 
 def messages():
@@ -127,5 +145,6 @@ poison()
 limits()
 loops()
 visibility()
+charts()
 messages()
 end()
