@@ -8,7 +8,6 @@
 #include <signal.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/file.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -155,49 +154,6 @@ static bool succeeds(const char *path, int cause, GError **error)
     return !cause || fail(path, file_error_code(cause), g_strerror(cause), error);
 }
 
-static bool has_name(int file, const char *path)
-{
-    struct stat open_file;
-    struct stat named;
-    return fstat(file, &open_file) == 0 && lstat(path, &named) == 0 && open_file.st_dev == named.st_dev &&
-           open_file.st_ino == named.st_ino;
-}
-
-/* Waits until another writer has finished its file, or removes what a killed one has left.  False sets errno. */
-static bool clear_unfinished(const char *unfinished)
-{
-    int other = open_regular(unfinished);
-    if (other < 0 && errno == ENOENT)
-        return true;
-    if (other >= 0)
-        (void)flock(other, LOCK_EX);
-
-    bool is_left = other < 0 || has_name(other, unfinished);
-    int cause = is_left && unlink(unfinished) != 0 && errno != ENOENT ? errno : 0;
-    if (other >= 0)
-        close(other);
-    errno = cause;
-    return !cause;
-}
-
-/* Creates the file, and locks it until it is closed.  Returns its descriptor, or -1 with errno. */
-static int create_unfinished(const char *unfinished, mode_t mode)
-{
-    for (;;) {
-        int file = open(unfinished, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, mode);
-        if (file < 0 && (errno != EEXIST || !clear_unfinished(unfinished)))
-            return -1;
-        if (file < 0)
-            continue;
-
-        /* Before the lock, another writer can take the file for a leftover. */
-        (void)flock(file, LOCK_EX);
-        if (has_name(file, unfinished))
-            return file;
-        close(file);
-    }
-}
-
 void file_sync_directory(const char *directory)
 {
     int file = open(directory, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
@@ -207,35 +163,24 @@ void file_sync_directory(const char *directory)
     close(file);
 }
 
-/* Writes .NAME.part, and renames it.  Unlike a unique name, that one leaves no growing litter after killed commands.
- * Returns 0 or an errno. */
-static int replace_regular(const char *path, Content content)
+/* Returns 0 or an errno. */
+static int replace_regular(const char *path, Bytes bytes)
 {
     struct stat old;
     bool replaces = find_earlier(path, &old);
-    g_autofree char *unfinished = file_unfinished_path(path);
-    int file = create_unfinished(unfinished, replaces ? S_IRUSR | S_IWUSR : DEFFILEMODE);
-    if (file < 0)
-        return errno;
+    int mode = replaces ? (int)(old.st_mode & ACCESSPERMS) : DEFFILEMODE;
+
+    g_autoptr(GError) error = NULL;
+    GFileSetContentsFlags flags = G_FILE_SET_CONTENTS_CONSISTENT | G_FILE_SET_CONTENTS_DURABLE;
+    if (!g_file_set_contents_full(path, bytes.start, (gssize)bytes.length, flags, mode, &error)) {
+        /* GLib's message names its temporary file, and its code does not tell a quota from other failures. */
+        int cause = errno;
+        return cause && (int)g_file_error_from_errno(cause) == error->code ? cause : EIO;
+    }
 
     if (replaces)
-        apply_permissions(fcntl(file, F_DUPFD_CLOEXEC, 0), &old);
-    int cause = write_all(file, content);
-
-    /* On a file system without locks, the name can belong to another writer by now. */
-    bool is_ours = has_name(file, unfinished);
-    if (!cause && !is_ours)
-        cause = EBUSY;
-    if (!cause && rename(unfinished, path) != 0)
-        cause = errno;
-    if (cause && is_ours)
-        (void)unlink(unfinished);
-    close(file);
-
-    g_autofree char *directory = g_path_get_dirname(path);
-    if (!cause)
-        file_sync_directory(directory);
-    return cause;
+        apply_permissions(open_regular(path), &old);
+    return 0;
 }
 
 bool file_write(const char *path, const char *bytes, gssize length, GError **error)
@@ -250,7 +195,7 @@ bool file_write(const char *path, const char *bytes, gssize length, GError **err
     pthread_sigmask(SIG_BLOCK, &stopping, &before);
 
     Bytes all = { bytes, length < 0 ? strlen(bytes) : (size_t)length };
-    int cause = replace_regular(path, (Content){ print_bytes, &all });
+    int cause = replace_regular(path, all);
     pthread_sigmask(SIG_SETMASK, &before, NULL);
     return succeeds(path, cause, error);
 }
@@ -330,9 +275,18 @@ bool file_write_stream(const char *path, const char *bytes, gsize length, bool w
 
 bool file_print(const char *path, FilePrinter *printer, const void *data, GError **error)
 {
-    Content content = { printer, data };
     if (file_is_stream(path))
-        return write_stream(path, content, true, error);
+        return write_stream(path, (Content){ printer, data }, true, error);
 
-    return succeeds(path, replace_regular(path, content), error);
+    g_autofree char *bytes = NULL;
+    size_t length = 0;
+    FILE *memory = open_memstream(&bytes, &length);
+    if (!memory)
+        return succeeds(path, errno, error);
+
+    printer(memory, data);
+    bool is_complete = !ferror(memory);
+    if (fclose(memory) != 0 || !is_complete)
+        return succeeds(path, ENOMEM, error);
+    return file_write(path, bytes, (gssize)length, error);
 }

@@ -7,7 +7,7 @@
 
 /* Creates or replaces a file in one step; of a symbolic link, the link itself.  `length` is in bytes; -1: up to the NUL.
  * The new file gets the mode and the group of the old one, whose other hard links keep their content.  If it must have
- * another group, that group gets only what everybody had.  Two writers of one file take turns. */
+ * another group, that group gets only what everybody had.  Of two writers of one file, the last wins. */
 bool file_write(const char *path, const char *bytes, gssize length, GError **error);
 
 /* True for a pipe or device, also behind symbolic links; for the name of an inherited descriptor, such as /dev/fd/3;
@@ -20,8 +20,7 @@ int file_inherited_descriptor(const char *path);
 /* Writes into a stream.  A pipe without a reader is an error, unless `waits` is set. */
 bool file_write_stream(const char *path, const char *bytes, gsize length, bool waits, GError **error);
 
-/* Writes a file or stream that the user has named, without holding its content in memory.  The printer need not check
- * for errors. */
+/* Writes a file or stream that the user has named.  The printer need not check for errors. */
 typedef void FilePrinter(FILE *file, const void *data);
 bool file_print(const char *path, FilePrinter *printer, const void *data, GError **error);
 
@@ -42,7 +41,7 @@ void file_restore_permissions(const char *path);
  * Free the path. */
 char *file_derived_path(const char *directory, const char *prefix, const char *stem, const char *suffix);
 
-/* Returns the path of .NAME.part, which is reserved for the unfinished content of a file.  Free it. */
+/* Returns the path of .NAME.part, which is reserved for an unfinished database or trace.  Free it. */
 char *file_unfinished_path(const char *path);
 
 /* Returns the code for a change of the file system that has failed with this errno: SIM_ERROR_DISK or SIM_ERROR_FILE. */

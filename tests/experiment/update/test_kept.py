@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """No command deletes results without --fresh, --fresh deletes only those of its own file, and earlier/ has no twins."""
-import fcntl
+import contextlib
 import os
 import signal
 import subprocess
@@ -139,29 +139,31 @@ def no_twins():
     equal(len(copies("r")), 2, "a repeated run makes no further copy")
 
 
-def writers_take_turns():
-    """The test plays a first writer that is half done."""
-    with open(".g.dot.part", "w") as first:
-        fcntl.flock(first, fcntl.LOCK_EX)
-        second = subprocess.Popen([BANYAN, "topology", "chain", "nodes=3", "-o", "g.dot"], stdout=subprocess.DEVNULL)
-        while second.poll() is None and f" {second.pid} " not in Path("/proc/locks").read_text():
-            time.sleep(0.01)
+def two_writers_publish_whole_files():
+    sizes = 20000, 30000
+    whole = []
+    for size in sizes:
+        text("topology", "chain", f"nodes={size}", "-o", f"{size}.dot")
+        whole.append(Path(f"{size}.dot").read_bytes())
 
-        check(second.poll() is None and os.path.samestat(os.fstat(first.fileno()), os.stat(".g.dot.part")),
-              "the second writer leaves the unfinished file of the first alone")
-        os.rename(".g.dot.part", "g.dot")
-    check(second.wait() == 0 and Path("g.dot").read_text().rstrip().endswith("}"), "and then writes a whole file")
+    writers = [subprocess.Popen([BANYAN, "topology", "chain", f"nodes={size}", "-o", "g.dot"],
+                                stdout=subprocess.DEVNULL) for size in sizes]
+    seen = set()
+    while any(writer.poll() is None for writer in writers):
+        with contextlib.suppress(FileNotFoundError):
+            seen.add(Path("g.dot").read_bytes())
+        time.sleep(0.001)
+
+    check(seen | {Path("g.dot").read_bytes()} <= set(whole), "a reader sees only whole files")
+    equal(([writer.returncode for writer in writers], [*Path().glob("g.dot.*")]), ([0, 0], []),
+          "both writers succeed, and leave no temporary file")
 
 
-def leftovers_and_long_names():
+def long_names():
     run(STAR, "r")
-    write("r/.summary.json.part", "left by a killed command")
-    run(STAR, "r", "--fresh")
-    equal([*Path("r").glob("*.part")], [], "the next command removes an unfinished file")
-
-    name = "a" * 250 + ".html"
+    name = "a" * 243 + ".html"
     text("report", "r", "-o", name)
-    check(Path(name).stat().st_size, "a name can have 255 bytes")
+    check(Path(name).stat().st_size, "a name can have 248 bytes")
 
     text("bench", "flood", "-n", 20, "-r", 1, "--format", "none", "--edges", write("links.txt", "mine"))
     equal(Path("links-edited-1.txt").read_text(), "mine", "--edges keeps a file of the user")
@@ -170,5 +172,5 @@ def leftovers_and_long_names():
 each_in_its_directory([earlier_answers, answers_of_others, an_interrupted_search_is_no_owner, fresh_and_another_file,
                        results_that_replaced_an_answer, fresh_and_a_moved_file, fresh_and_joined_files,
                        a_copy_is_no_owner, a_refusal_moves_nothing, no_twins,
-                       writers_take_turns, leftovers_and_long_names], [])
+                       two_writers_publish_whole_files, long_names], [])
 end()

@@ -240,17 +240,19 @@ static void a_full_disk_is_a_machine_error(void)
     g_assert_cmpint(g_unlink(path), ==, 0);
 }
 
-/* The new file cannot be written, because its name is a directory. */
+/* The name leaves no room for the ending of the temporary file. */
 static void an_error_does_not_change_an_existing_file(void)
 {
     g_autoptr(Topology) topology = topology_new(2, drawn(2, "0-1"));
-    g_autofree char *path = path_of("old.gml"), *beside = path_of(".old.gml.part"), *text = NULL;
-    g_assert_true(g_file_set_contents(path, "old", -1, NULL));
-    g_assert_cmpint(g_mkdir(beside, 0700), ==, 0);
-    assert_refused(topology, "old.gml", SIM_ERROR_FILE);
+    g_autofree char *stem = g_strnfill(250, 'a'), *name = g_strconcat(stem, ".gml", NULL);
+    g_autofree char *path = path_of(name), *text = NULL;
+    g_assert_true(g_file_set_contents_full(path, "old", -1, G_FILE_SET_CONTENTS_NONE, 0600, NULL));
+
+    g_autoptr(GError) error = NULL;
+    g_assert_false(topology_write_copy(topology, &(GraphCopy){ 0 }, path, &error));
+    g_assert_error(error, SIM_ERROR, SIM_ERROR_FILE);
     g_assert_true(g_file_get_contents(path, &text, NULL, NULL));
     g_assert_cmpstr(text, ==, "old");
-    g_assert_cmpint(g_rmdir(beside), ==, 0);
 }
 
 int main(int argc, char **argv)
