@@ -92,7 +92,7 @@ sed 's/0 %, 30 %/30 %/' two.ini > half.ini
 SLURM_MEM_PER_NODE=1 ranks 3 run two.ini -o grown --update --force > out 2> err
 grep -q '16 of 32 runs reused' err && cmp -s one.rows <(rows grown); outcome $? "--update gives the rows of one process"
 [ "$(grep -c 'note: the runs of 2 MPI ranks .* memory' err)" = 1 ]; outcome $? "one note says that the ranks exceed the memory"
-OMPI_COMM_WORLD_SIZE=2 flock grown "$BANYAN" compare two.ini -o grown > out 2> err
+OMPI_COMM_WORLD_SIZE=2 flock grown/.results.lock "$BANYAN" compare two.ini -o grown > out 2> err
 grep -q "in use by another program.*Only 'banyan run' uses MPI" err; outcome $? "other commands say that they do not use MPI"
 
 # A stream of 8 Mbit/s queues at an uplink of 10 kbit/s.  ASan cannot start under a limit on memory.

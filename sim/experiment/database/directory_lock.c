@@ -24,10 +24,6 @@ bool directory_lock(DirectoryLock *lock, const char *directory)
     if (lock->directory < 0)
         return true;
 
-    /* Releases before 0.6.0 take only this lock. */
-    if (flock(lock->directory, LOCK_EX | LOCK_NB) != 0 && errno == EWOULDBLOCK)
-        return false;
-
     int file = openat(lock->directory, LOCK_FILE, O_RDWR | O_CREAT | O_NOFOLLOW | O_CLOEXEC, 0666);
     if (file < 0)
         return true;

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Keeps two experiments out of one results directory, also if they run on different machines.
  *
- * On NFS and Lustre, flock() of a directory holds only on one machine, so a regular file in it is locked too.  The
+ * On NFS and Lustre, flock() of a directory holds only on one machine, so a regular file in it is locked.  The
  * file exists while the lock is held.  One that a killed process has left does no harm. */
 #pragma once
 #include <stdbool.h>
