@@ -100,6 +100,37 @@ static void show_values(const char *title, const GPtrArray *values)
     topology_row("node column", "%s: %s", title, text->str);
 }
 
+/* True if a value of `column` occurs with several values of `outer`. */
+static bool spans_values(const Sheet *sheet, guint column, guint outer)
+{
+    g_autoptr(GHashTable) outer_of = g_hash_table_new(g_str_hash, g_str_equal);
+    for (guint row = 0; row < sheet->rows; row++) {
+        const char *cell = sheet_cell(sheet, row, column), *own = sheet_cell(sheet, row, outer);
+        const char *earlier = g_hash_table_lookup(outer_of, cell);
+        if (*cell && earlier && !g_str_equal(earlier, own))
+            return true;
+        g_hash_table_insert(outer_of, (gpointer)cell, (gpointer)own);
+    }
+    return false;
+}
+
+/* Offers column(site, rack) if the sites may number their own racks. */
+static void show_racks_of_sites(NodeTable *table, guint column, const char *title)
+{
+    const Sheet *sheet = &table->sheet;
+    if (!title_match(sheet->titles[column], "rack"))
+        return;
+
+    for (guint outer = 0; outer < MIN(sheet->width, COLUMNS_SHOWN); outer++) {
+        bool is_site = !title_match(sheet->titles[outer], "rack") && likely_use(table, outer) == USE_SITES;
+        if (!is_site || !spans_values(sheet, column, outer))
+            continue;
+
+        g_autofree char *site = title_as_argument(sheet->titles[outer]);
+        topology_row("  or, per site", "domains = column(%s, %s)", site, title);
+    }
+}
+
 static void show_use(NodeTable *table, guint column, ColumnUse use, const char *value)
 {
     g_autofree char *title = title_as_argument(table->sheet.titles[column]);
@@ -110,6 +141,7 @@ static void show_use(NodeTable *table, guint column, ColumnUse use, const char *
         topology_row("  in [network]", "sites = column(%s)", title);
         topology_row("  if it has places", "placement = column(%s)", title);
         topology_row("  in [failure NAME]", "domains = column(%s)", title);
+        show_racks_of_sites(table, column, title);
     } else if (use == USE_WEIGHTS) {
         topology_row("  in [overlay]", "weights = column(%s)", title);
     } else {

@@ -12,7 +12,12 @@ static bool column_parse(const char *text, DomainRule *rule)
     if (!function || g_ascii_strcasecmp(function, "column") != 0 || !*title)
         return false;
 
-    *rule = (DomainRule){ .kind = DOMAINS_COLUMN, .column = quotes_removed(title) };
+    g_autofree char *unquoted = quotes_removed(title);
+    g_auto(GStrv) titles = parse_list(title);
+    if (g_strv_length(titles) == 2 && g_str_equal(unquoted, title))
+        *rule = (DomainRule){ DOMAINS_COLUMN, .column = quotes_removed(titles[1]), .outer = quotes_removed(titles[0]) };
+    else
+        *rule = (DomainRule){ DOMAINS_COLUMN, .column = g_steal_pointer(&unquoted) };
     return true;
 }
 
@@ -35,6 +40,7 @@ bool domain_rule_parse(const char *text, DomainRule *rule)
 void domain_rule_clear(DomainRule *rule)
 {
     g_clear_pointer(&rule->column, g_free);
+    g_clear_pointer(&rule->outer, g_free);
 }
 
 const char *domain_rule_noun(const DomainRule *rule)

@@ -12,7 +12,8 @@
 /* clang-format off */
 #define DOMAINS_PARAM(offset, effect) \
     { DOMAINS_KEY, PARAM_TEXT, offset, "off", 0, 0, \
-      "groups of nodes that fail together: column(NAME) of the node table, sites, or a number of equal blocks; " \
+      "groups of nodes that fail together: column(NAME) of the node table, column(site, rack) if each site numbers " \
+      "its own racks, sites, or a number of equal blocks; " \
       effect, NULL }
 
 #define DOMAINS_FACTS(params) \
@@ -26,6 +27,7 @@ typedef struct {
     DomainsKind kind;
     uint32_t blocks;
     char *column; /* owned */
+    char *outer;  /* owned: `site` in column(site, rack), within whose values those of `column` count; or NULL */
 } DomainRule;
 
 /* Returns false, and the rule DOMAINS_OFF, if the text has no valid form.  NULL stands for off. */

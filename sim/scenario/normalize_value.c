@@ -376,6 +376,11 @@ static char *normalize_nodes(const ValueContext *context, const char *text, cons
         return g_steal_pointer(&canonical);
     }
 
+    /* [nodes] reads these forms itself.  Their arguments can be titles or names, so a usual spelling stays. */
+    static const char *const of_sets[] = { "each", "heaviest", "place", NULL };
+    if (members && name && g_strv_contains(of_sets, name) && !g_str_has_prefix(text, name))
+        return g_steal_pointer(&canonical);
+
     /* where() is resolved later, when the node table is known. */
     g_autofree char *lower = g_ascii_strdown(plain, -1);
     if (*text != *plain && strstr(lower, "where(") && strchr(plain, '='))

@@ -43,6 +43,27 @@ static void assign_column(Domains *domains, const NodeRows *rows, const char *ti
     }
 }
 
+/* Splits each domain by the values of another column. */
+static void split_by_column(Domains *domains, const NodeRows *rows, const char *title)
+{
+    g_autofree uint32_t *outer_of = g_new0(uint32_t, rows->size);
+    g_autoptr(GPtrArray) outer = node_rows_group(rows, node_table_column(rows->table, title, NULL), outer_of);
+    g_autoptr(GPtrArray) inner = g_steal_pointer(&domains->labels);
+    g_autoptr(GHashTable) numbers = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
+
+    domains->labels = g_ptr_array_new_with_free_func(g_free);
+    for (NodeId v = 0; v < rows->count; v++) {
+        g_autofree char *pair = g_strdup_printf("%u %u", domains->of_node[v], outer_of[v]);
+        if (!g_hash_table_contains(numbers, pair)) {
+            g_hash_table_insert(numbers, g_strdup(pair), GUINT_TO_POINTER(domains->labels->len));
+            g_ptr_array_add(domains->labels,
+                            g_strconcat(inner->pdata[domains->of_node[v]], " in ", outer->pdata[outer_of[v]], NULL));
+        }
+        domains->of_node[v] = GPOINTER_TO_UINT(g_hash_table_lookup(numbers, pair));
+    }
+    domains->count = domains->labels->len;
+}
+
 Domains *domains_new(const Scenario *scenario, const char *text, uint32_t nodes, DomainSites sites)
 {
     g_auto(DomainRule) rule;
@@ -56,6 +77,8 @@ Domains *domains_new(const Scenario *scenario, const char *text, uint32_t nodes,
         assign_sites(domains, nodes, sites);
     } else if (rule.kind == DOMAINS_COLUMN) {
         assign_column(domains, scenario->rows, rule.column);
+        if (rule.outer)
+            split_by_column(domains, scenario->rows, rule.outer);
     } else {
         domains->of_node = g_new(uint32_t, nodes);
         domains->count = blocks_assign(rule.blocks, nodes, domains->of_node);

@@ -94,6 +94,11 @@ void making_domain_column(const Making *making, const Keys *keys)
     guint column = making_find_column(making, keys, DOMAINS_KEY, rule.column);
     if (column != SHEET_NONE)
         node_rows_note_domains(making->scenario->rows, column);
+
+    guint outer =
+        rule.outer && column != SHEET_NONE ? making_find_column(making, keys, DOMAINS_KEY, rule.outer) : SHEET_NONE;
+    if (outer != SHEET_NONE)
+        node_rows_note_domains(making->scenario->rows, outer);
 }
 
 static void check_domain_rule(const Scenario *scenario, const Keys *keys, const char *text)
@@ -138,6 +143,40 @@ static void note_domain_count(const Scenario *scenario, const Keys *keys, const 
     if (*count > offered)
         keys_note(keys, "count", "with 'domains', it counts domains, and %s only %u %s; use %u or fewer",
                   candidates ? "the nodes are in" : "the scenario has", offered, noun, offered);
+}
+
+/* Sites often number their own racks, and the column alone then joins racks that have nothing in common. */
+static void note_domain_across_sites(const Scenario *scenario, const Keys *keys, const Part *failure)
+{
+    g_auto(DomainRule) rule;
+    (void)domain_rule_parse(failure_domains_text(failure), &rule);
+    const uint32_t *site_of = scenario->rows ? scenario->rows->site_of : NULL;
+    bool may_span = rule.kind == DOMAINS_COLUMN && !rule.outer && site_of;
+    g_autoptr(Domains) domains = may_span ? domains_fixed(scenario, failure) : NULL;
+    if (!domains)
+        return;
+
+    /* A domain that contains whole sites, such as a region, is no such mistake. */
+    g_autofree NodeId *in_domain = g_new0(NodeId, domains->count);
+    g_autofree NodeId *in_site = g_new0(NodeId, scenario->rows->site_names->len);
+    NodeId count = MIN(domains->nodes, scenario->rows->count), spanning = NODE_NONE;
+    for (NodeId v = 0; v < count; v++)
+        in_domain[domains->of_node[v]] = in_site[site_of[v]] = v;
+
+    bool splits_site = false;
+    for (NodeId v = 0; v < count; v++) {
+        splits_site |= domains->of_node[v] != domains->of_node[in_site[site_of[v]]];
+        if (site_of[v] != site_of[in_domain[domains->of_node[v]]])
+            spanning = MIN(spanning, v);
+    }
+    if (spanning == NODE_NONE || !splits_site)
+        return;
+
+    g_autofree char *label = domain_label(domains, domains->of_node[spanning]);
+    keys_note(keys, DOMAINS_KEY,
+              "%s spans several sites, and fails as one; if each site has its own, name both columns, as in "
+              "column(site, rack)",
+              label);
 }
 
 /* ---- stagger ---- */
@@ -218,5 +257,6 @@ void fits_failure_selectors(const Making *making, Part *failure)
     for (guint i = 0; links && i < links->len; i++)
         note_ends(scenario, keys, &g_array_index(links, SetLink, i));
     note_domain_count(scenario, keys, failure);
+    note_domain_across_sites(scenario, keys, failure);
     failure->turns = turns_most(making, failure);
 }
