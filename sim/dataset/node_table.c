@@ -262,12 +262,19 @@ static guint default_name_column(NodeTable *table)
 static char *other_names_hint(const NodeTable *table)
 {
     const Sheet *sheet = &table->sheet;
-    for (guint c = 0; c < MIN(sheet->width, MAX_GUESSED_COLUMNS); c++)
-        if (c != table->name_column && *sheet->titles[c] && can_name(table, c)) {
-            g_autofree char *title = title_as_argument(sheet->titles[c]);
-            return g_strdup_printf(", or write table(FILE, name = %s)", title);
-        }
-    return g_strdup(", or number the rows with table(FILE, name = " NO_NAMES ")");
+    guint best = SHEET_NONE;
+    for (guint c = 0; c < MIN(sheet->width, MAX_GUESSED_COLUMNS); c++) {
+        /* Graphs refer to nodes by such a column more often than by an address. */
+        bool is_better = best == SHEET_NONE ||
+                         title_match(sheet->titles[c], "id|name") > title_match(sheet->titles[best], "id|name");
+        if (is_better && c != table->name_column && *sheet->titles[c] && can_name(table, c))
+            best = c;
+    }
+    if (best == SHEET_NONE)
+        return g_strdup(", or number the rows with table(FILE, name = " NO_NAMES ")");
+
+    g_autofree char *title = title_as_argument(sheet->titles[best]);
+    return g_strdup_printf(", or write table(FILE, name = %s)", title);
 }
 
 /* `earlier` is the row that has the same name; unused if the name is empty. */

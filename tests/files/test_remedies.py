@@ -179,4 +179,20 @@ check("degree" not in shown and "node, time and event" in shown, "a list of outa
 check("degree" in banyan("topology", "t.csv", "format=csv").stdout, "unless the user says so")
 shown = banyan("topology", write("t.csv", "node,time,event\n" + OUTAGES.replace("\n", ",down\n"))).stdout
 check("a trace of 3 nodes" in shown, "with the advised columns, it is a trace", shown)
+
+write("t.csv", "service_name,start_time,end_time\nchat,2025-03-04 08:00:00.250117,2025-03-04 08:03:20.100919\n"
+      "router,2025-03-04 11:00:00.500076,2025-03-04 11:53:18.978143\n")
+shown = banyan("topology", "t.csv").stdout
+check("over 3 h 53 min" in shown, "the length of a long trace is in hours", shown)
+
+write("links.csv", "source,target,type\ncore0,agg0,100GE\ncore0,agg1,GPON\n")
+follow("t.csv", "label,ip,id\nCORE,192.0.2.1,core0\nAGG,192.0.2.2,agg0\nAGG,192.0.2.3,agg1\n",
+       GRAPH + "links.csv; overlay.node-table=FILE", "name = id",
+       GRAPH + "links.csv; overlay.node-table=table(FILE, name = id)", ": 3 nodes")
+
+write("gephi.csv", "source,target,type\na,b,Undirected\n")
+for name, value, is_kept in ("links.csv", "GPON", True), ("gephi.csv", "Undirected", False):
+    banyan("topology", name, "-o", f"{name}.graphml")
+    with open(f"{name}.graphml", encoding="utf-8") as copy:
+        check((value in copy.read()) == is_kept, f"a column `type` is an attribute unless it has directions: {value}")
 end()

@@ -354,18 +354,21 @@ static bool add_text(Reader *reader, guint row, guint column)
     return true;
 }
 
-/* Takes the marks in a column such as Gephi's `Type`. */
-static void add_directions(Reader *reader, guint column)
+/* Takes the marks in a column such as Gephi's `Type`.  Returns true if it has no other values. */
+static bool add_directions(Reader *reader, guint column)
 {
     const Sheet *table = &reader->table;
     const char *title = table->titles[column];
     guint two_way = 0;
+    bool has_others = false;
     for (guint row = 0; row < table->rows; row++) {
         LinkWay way = link_way_of_mark(title, sheet_cell(table, row, column));
         if (way != WAY_OF_FILE) draft_link_way(reader->draft, row, way);
         two_way += way == WAY_BOTH;
+        has_others |= way == WAY_OF_FILE && *sheet_cell(table, row, column);
     }
     if (two_way == table->rows) reader->draft->directed = false;
+    return !has_others;
 }
 
 static bool add_attributes(Reader *reader)
@@ -379,8 +382,8 @@ static bool add_attributes(Reader *reader)
             done = strcmp(table->titles[before], table->titles[c]) == 0;
             if (done) sheet_note(table, "several columns are called '%s'; only the first is read", table->titles[c]);
         }
-        if (!done) add_directions(reader, c);
-        if (g_ascii_strcasecmp(table->titles[c], "type") == 0) continue;
+        bool has_only_directions = !done && add_directions(reader, c);
+        if (has_only_directions && g_ascii_strcasecmp(table->titles[c], "type") == 0) continue;
         if (!done && !add_numbers(reader, c, &done)) return false;
         for (guint row = 0; !done && row < table->rows; row++)
             if (!add_text(reader, row, c)) return false;
