@@ -21,16 +21,16 @@ static bool is_one_item(const char *text)
     return g_strv_length(items) == 2 && g_str_equal(items[1], "next");
 }
 
-/* Commas and single parentheses would split a list.  path_typed() decodes them. */
+/* Commas and single parentheses would split a list, and # would end a sweep.  path_typed() decodes them. */
 static char *list_item(const char *path)
 {
     g_autofree char *in_call = g_strdup_printf("(%s,next)", path);
-    if (is_one_item(path) && is_one_item(in_call))
+    if (is_one_item(path) && is_one_item(in_call) && !strchr(path, '#'))
         return g_strdup(path);
 
     GString *item = g_string_new("");
     for (const char *at = path; *at; at++)
-        g_string_append_printf(item, strchr(",()%", *at) ? "%%%02X" : "%c", *at);
+        g_string_append_printf(item, strchr(",()%#", *at) ? "%%%02X" : "%c", *at);
     return g_string_free(item, FALSE);
 }
 

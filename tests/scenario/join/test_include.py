@@ -122,6 +122,15 @@ says(2, "bare.ini:1: [protocol] section missing", "an error without a line names
      write("bare.ini", "[scenario]\ninclude = base.ini\n"))
 says(2, "write it in [scenario]", "--set cannot include", "check", "study.ini", "--set", "scenario.include=base.ini")
 
+os.mkdir("lab #2")
+write("lab #2/chain.txt", "0 1\n1 2\n")
+write("lab #2/star.txt", "0 1\n0 2\n0 3\n")
+write("lab #2/base.ini", "[scenario]\nreplications = 1\n[network]\nlatency = 10 ms\n[overlay]\nkind = file\n"
+      "[protocol]\nkind = flood\n[workload w]\nkind = publish\n[sweep]\noverlay.path = chain.txt, star.txt\n")
+banyan("run", write("swept.ini", '[scenario]\ninclude = "lab #2/base.ini"\n'), "-o", "swept", "-j", 1)
+equal(sorted(query("swept")("SELECT value FROM metric WHERE name = 'hops_max'")), [(1,), (2,)],
+      "an included file sweeps over files in a directory with # in its name")
+
 # ---- results need no included file
 before = ask("compare", "results/study")
 os.remove("variants.ini")
