@@ -293,6 +293,8 @@ const WordAdvice word_advice[] = {
     { "network", NULL, "for loss in bursts, write for example loss = gilbert-elliott(1 %, 25 %, 0, 100 %)",
       "loss-burst burst-loss bursty-loss burst-length burstiness" },
 
+    { "overlay", NULL, "the phi accrual detector of Akka and Cassandra is not simulated; the closest is "
+      "detector = heartbeat, whose timeout is fixed", "phi accrual phi-accrual phi-threshold" },
     { "overlay", "erdos-renyi", "set 'degree' to the link probability times (nodes - 1)", "p probability density" },
     { "overlay", "file", "the file decides the number of nodes, so remove this key", "nodes" },
     { "overlay", "k-out", "for nodes that accept no connections, see scenarios/plug-ins/nat.ini",

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A mechanism that Banyan lacks is named where a user would look for it: in `explain`, and in the error for its key."""
 from by_hand import scenario
-from lab import banyan, check, end
+from lab import banyan, check, end, write
 
 CALLS = "[process a] node = 0; [rpc r] server = a; [rpc-client c] processes = a; rpc = r; "
 
@@ -17,6 +17,7 @@ for mechanism, names, keys in (
         ("error replies", ("rpc",), CALLS + "[rpc r] error-rate = 10 %"),
         ("silent host that it is still connecting to", ("rpc-client",), None),
         ("paused before the connection", ("rpc-client",), None),
+        ("phi accrual detector", ("phi", "accrual"), "[overlay] phi-threshold = 8"),
         ("compact digests", ("gossip",), None),
         ("choice among the live members", ("gossip",), None),
         ("extension of a visibility timeout", ("queue",), None),
@@ -32,4 +33,8 @@ for mechanism, names, keys in (
 
 shown = output("explain", "load balancing")
 check("spread = least-request" in shown, "a choice of servers by load is simulated", shown)
+
+shown = output("check", write("phi.ini", "[scenario]\nduration = 40 s\n[network]\nlatency = 1 ms\n[overlay]\n"
+                              "kind = ring\nnodes = 6\ndetector = phi\n"))
+check("detector" in shown and "[protocol]" not in shown, "an unknown detector does not demand a protocol", shown)
 end()
