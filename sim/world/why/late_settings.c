@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Suspects among the parameters of a scenario: durations, connection settings, and whatever else the user has set. */
+#include <math.h>
+
 #include "core/condition.h"
 #include "core/declared.h"
 #include "scenario/effect/effects.h"
@@ -27,6 +29,20 @@ static char *duration_scaled(const Param *param, const void *field, double facto
     return law.kind == LAW_EXPONENTIAL ? g_strdup_printf("exponential(%s)", text) : g_steal_pointer(&text);
 }
 
+/* Scales the round trips of a wait, but not below the one that an answer needs.  Returns false if it has none. */
+static bool trips_add(const Subject *subject, const char *section, const Param *wait, double factor, GArray *suspects)
+{
+    const char *key = key_is(wait, KEY_PLUS_TRIPS) ? key_fact_value(wait, KEY_PLUS_TRIPS) : NULL;
+    double trips = key ? *(const double *)subject_setting(subject, key).field : 0;
+    if (trips == 0)
+        return false;
+
+    g_autofree char *value = format_number(fmax(factor * trips, 1));
+    if (factor > 1 || trips > 1)
+        (void)late_key_add(suspects, LATE_SETTING, (Edit){ section, NULL, key, value, false });
+    return true;
+}
+
 /* Adds a suspect for each duration in a section; its trial multiplies the duration by `factor`.  Unless `fact` is 0,
  * only keys with this fact are used. */
 static void durations_add(const Scenario *scenario, const char *section, KeyFactKind fact, double factor,
@@ -38,6 +54,8 @@ static void durations_add(const Scenario *scenario, const char *section, KeyFact
     for (size_t t = 0; t < G_N_ELEMENTS(tables); t++)
         for (const Param *param = tables[t]; param && param->type; param++) {
             if ((fact && !key_is(param, fact)) || key_is(param, KEY_CAPACITY) || !setting_applies(&subject, param))
+                continue;
+            if (trips_add(&subject, section, param, factor, suspects))
                 continue;
 
             g_autofree char *value = duration_scaled(param, subject_setting(&subject, param->name).field, factor);
