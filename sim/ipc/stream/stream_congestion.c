@@ -17,10 +17,11 @@ struct Congestion {
     double inflation;                   /* bytes added to the window during fast recovery */
     uint64_t recover;                   /* recovery ends when all data before this byte is acknowledged */
     bool recovers;
-    double most;                        /* CUBIC: window before the last reduction, bytes */
-    double start;                       /* CUBIC: window after the last reduction, bytes */
-    SimTime epoch;                      /* CUBIC: time of the last reduction */
+    double most;                        /* CUBIC: W_max, the window at which the curve is flat, bytes */
+    double start;                       /* CUBIC: window when congestion avoidance began, bytes; 0: it has not begun */
     double reno;                        /* CUBIC: window that Reno would have, bytes */
+    SimTime age;                        /* CUBIC: time for which the window has been full since then */
+    SimTime acknowledged;               /* CUBIC: time of the last acknowledgement of new data */
 };
 
 Congestion *congestion_new(void)
@@ -36,16 +37,43 @@ uint64_t congestion_edge(const Connection *end)
     return state ? end->una + (uint64_t)(state->window + state->inflation) : UINT64_MAX;
 }
 
-/* Returns by how many bytes a CUBIC window grows in congestion avoidance when `acked` bytes are acknowledged
- * (RFC 9438, 4.2 to 4.5). */
-static double cubic_growth(Connection *end, double acked)
+/* Advances the curve by `elapsed`, and grows the window for `acked` bytes (RFC 9438, 4.2 to 4.5). */
+static void cubic_avoid_congestion(Connection *end, double acked, SimTime elapsed)
 {
     Congestion *state = end->congestion;
+    SimTime round_trip = MAX(end->srtt, 0);
+    if (state->start == 0) {
+        state->start = state->reno = state->window;
+        state->most = MAX(state->most, state->window);
+        state->age = 0;
+    } else {
+        /* A full window is acknowledged in each round trip.  The rest is idle time, which does not count. */
+        state->age += MIN(elapsed, round_trip);
+    }
+
     double k = cbrt((state->most - state->start) / SEGMENT / CUBIC_C);
-    double t = (double)(ipc_now(end->all->ipc) - state->epoch + MAX(end->srtt, 0)) / SIM_S - k;
+    double t = (double)(state->age + round_trip) / SIM_S - k;
     double target = CLAMP(CUBIC_C * t * t * t * SEGMENT + state->most, state->window, 1.5 * state->window);
+
+    /* The RFC recommends a factor of 1 above the former window.  Its table of throughputs does without that. */
     state->reno += 3 * (1 - CUBIC_BETA) / (1 + CUBIC_BETA) * acked * SEGMENT / state->window;
-    return MAX((target - state->window) * acked / state->window, state->reno - state->window);
+
+    /* The acknowledgement that ends a recovery can cover more than a window. */
+    double share = MIN(acked / state->window, 1);
+    state->window = MAX(state->window + (target - state->window) * share, state->reno);
+}
+
+static void window_grow(Connection *end, double acked, SimTime elapsed)
+{
+    Congestion *state = end->congestion;
+    bool is_slow_start = state->window < state->threshold;
+
+    if (end->options.congestion != CONGESTION_CUBIC)
+        state->window += is_slow_start ? acked : acked * SEGMENT / state->window;
+    else if (is_slow_start) /* after a timeout, one acknowledgement can cover the whole former window */
+        state->window = MIN(state->window + acked, state->threshold);
+    else
+        cubic_avoid_congestion(end, acked, elapsed);
 }
 
 void congestion_acknowledged(Connection *end, uint64_t bytes)
@@ -53,6 +81,9 @@ void congestion_acknowledged(Connection *end, uint64_t bytes)
     Congestion *state = end->congestion;
     double acked = (double)bytes;
     if (!state) return;
+
+    SimTime elapsed = ipc_now(end->all->ipc) - state->acknowledged;
+    state->acknowledged += elapsed;
     if (state->recovers && end->una < state->recover) {
         state->inflation = MAX(0, state->inflation - acked);
         return;
@@ -61,9 +92,7 @@ void congestion_acknowledged(Connection *end, uint64_t bytes)
     state->inflation = 0;
     double flying = acked + (double)(end->sequence - end->una);
     if (flying + 2 * SEGMENT < state->window) return;           /* the window grows only while it is nearly full */
-    if (state->window < state->threshold) state->window += acked;
-    else if (end->options.congestion == CONGESTION_CUBIC) state->window += cubic_growth(end, acked);
-    else state->window += acked * SEGMENT / state->window;
+    window_grow(end, acked, elapsed);
 }
 
 static void reduce(Connection *end)
@@ -72,8 +101,8 @@ static void reduce(Connection *end)
     double share = end->options.congestion == CONGESTION_CUBIC ? CUBIC_BETA : 0.5;
     state->most = state->window < state->most ? state->window * (1 + CUBIC_BETA) / 2 : state->window;
     state->threshold = MAX(state->window * share, 2 * SEGMENT);
-    state->window = state->start = state->reno = state->threshold;
-    state->epoch = ipc_now(end->all->ipc);
+    state->window = state->threshold;
+    state->start = 0;
     state->recover = end->sequence;
     end_tell(end, "stream.congestion", (uint64_t)state->window);
 }
@@ -93,6 +122,7 @@ void congestion_timeout(Connection *end)
     if (!state) return;
     if (end->retries <= 1) reduce(end);
     state->window = SEGMENT;
+    state->most = state->start = 0;     /* the next curve is flat where slow start ends (RFC 9438, 4.8) */
     state->inflation = 0;
     state->recovers = false;
 }
