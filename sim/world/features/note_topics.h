@@ -22,8 +22,11 @@ static inline bool result_has_remark(const RunResult *result, const char *topic)
 #define REMARK_OVERFLOW REMARK_NOTE "overflow"
 #define REMARK_SATURATED REMARK_NOTE "full with misses"
 #define REMARK_PEAK_LOAD REMARK_NOTE "perhaps full"
-#define REMARK_LOAD_PASSED REMARK_NOTE "load passed" /* an excessive utilization was no overload */
+#define REMARK_LOAD_PASSED REMARK_NOTE "load passed" /* a high load that has passed was no overload */
 #define REMARK_CROWDED REMARK_NOTE "crowded"         /* a protocol's advice against the load */
+
+/* The topic of the note that loss has stalled a connection, which is no question of load. */
+#define REMARK_STALLED REMARK_NOTE "stalled"
 
 /* The topics of the remarks that the run ended while publications were under way. */
 #define REMARK_END "end"

@@ -5,6 +5,7 @@
  * Five marks bound the quarters: the first and the last publication after the warm-up, and the last ones up to 1/4,
  * 1/2 and 3/4 of the time between them.  A run with fewer publications has no account.
  * Small workloads do not extend this time beyond that of the heavier ones.
+ * If a failure begins or ends in the second half, the last two quarters divide the time after it.
  * With repeated bursts, each quarter has whole periods; with fewer than four, some are empty, but never the last.
  * If only the protocol publishes, the quarters divide the time after the warm-up.
  *
@@ -40,8 +41,10 @@ typedef enum {
 
 typedef struct {
     SimTime marks[QUARTERS + 1];
-    bool is_counted; /* the run has an account */
-    bool is_long;    /* in addition, the stream lasts at least LOAD_PERIOD_MIN */
+    bool is_counted;    /* the run has an account */
+    bool is_long;       /* in addition, the stream lasts at least LOAD_PERIOD_MIN */
+    bool has_event;     /* a failure that does not recur begins or ends in the period */
+    SimTime stream_end; /* if the period is a short part of a lighter stream: when that ends.  Otherwise 0 */
     /* With random intervals: the mean time for the publications of each quarter, ns.  Otherwise 0. */
     double mean_lengths[QUARTERS];
 } LoadPeriod;

@@ -85,7 +85,7 @@ static pid_t send_report(const Meeting *meeting, const Noted *note)
     g_byte_array_append(bytes, (const guint8 *)&tally, sizeof tally);
     append_zeros(bytes, sizeof(Histogram));
     if (note) g_byte_array_append(bytes, (const guint8 *)note, sizeof *note);
-    append_zeros(bytes, NODES * sizeof(NodeLoad) + PUBLICATIONS * sizeof(Traffic));
+    append_zeros(bytes, NODES * (sizeof(NodeLoad) + sizeof(int64_t)) + PUBLICATIONS * sizeof(Traffic));
     if (!note) g_byte_array_append(bytes, (const guint8 *)view, sizeof view);
     append_zeros(bytes, NODES * sizeof(uint32_t));
     int made = -1;

@@ -13,13 +13,19 @@ int64_t copies_in_message(const World *world, const Message *message);
 
 /* Call them in addition to count_sent(): for `count` copies of a batch, and for `bytes` of a message that are sent
  * again.  `count` may be negative.  The second returns the parts that it has added, which are at most 0. */
-void copies_count_batch(World *world, const Message *batch, int count);
-int64_t copies_count_resent(World *world, const Message *message, uint64_t bytes);
+void copies_count_batch(World *world, NodeId from, const Message *batch, int count);
+int64_t copies_count_resent(World *world, NodeId from, const Message *message, uint64_t bytes);
+
+/* The same for each payload message of a run with packets. */
+void copies_count_packet(World *world, NodeId from, const Message *message, int count);
 
 /* For TRAIT_SENDS_PARTS.  The first returns the share of its publications that a payload message carries, at most 1.
  * Call the second in addition to count_sent(), like copies_count_batch(). */
 double message_share(const World *world, const Message *message);
-void copies_count_part(World *world, const Message *message, int count);
+void copies_count_part(World *world, NodeId from, const Message *message, int count);
 
 /* Returns the number of copies of the publications that count.  Call it before deliveries_end(). */
 double copies_sent(const World *world);
+
+/* The same for one node.  A payload message without a publication counts as one copy. */
+double copies_sent_by(const World *world, NodeId node);

@@ -4,7 +4,8 @@
 #include "world/world_private.h"
 
 /* A part of count_sent().  The bytes of an undone count have wrapped around. */
-void peak_sent(World *world, NodeId from, uint64_t bytes);
+void peak_sent(World *world, NodeId from, const Message *message, uint64_t bytes);
+void peak_upload(World *world, NodeId from, int64_t bytes); /* see count_upload() */
 
 /* Reports the peak of the nodes in a bit set; NULL: of all nodes. */
 void peak_report(const World *world, const uint64_t *is_member, Report *report);

@@ -259,10 +259,10 @@ static void a_batch_is_divided_among_its_publications(void)
     g_assert_true(of_workload.sent[1] == 2 && of_workload.payload == 2 && of_workload.bytes[1] == 600);
 
     /* The first copy of each batch is counted elsewhere.  With 300 bytes, a quarter of all six is missing. */
-    copies_count_batch(world, &batch, 2);
+    copies_count_batch(world, 0, &batch, 2);
     g_assert_cmpfloat(copies_sent(world), ==, 4);
     batch.size = 300;
-    copies_count_part(world, &batch, 2);
+    copies_count_part(world, 0, &batch, 2);
     g_assert_cmpfloat(copies_sent(world), ==, 2.5);
     g_free((void *)batch.data);
 }
@@ -282,7 +282,7 @@ static void packets_and_segments_are_parts_of_a_copy(void)
     Message packet = { .publication = world->publications[10].first, .flags = MESSAGE_PAYLOAD, .size = 400 };
     world->publications[packet.publication].counted = true;
     g_assert_cmpfloat((double)copies_in_message(world, &packet) / COPY_PARTS, ==, 0.25);
-    g_assert_cmpfloat((double)copies_count_resent(world, &packet, 125) / COPY_PARTS, ==, -0.75 * 0.25);
+    g_assert_cmpfloat((double)copies_count_resent(world, 0, &packet, 125) / COPY_PARTS, ==, -0.75 * 0.25);
 
     world->publications[packet.publication + 5].traffic.sent[MESSAGE_PAYLOAD] = 2;
     g_assert_cmpfloat(copies_sent(world), ==, 1.25 * 0.25);
