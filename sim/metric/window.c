@@ -50,6 +50,7 @@ METRIC_TEXTS(names, { "delivery_ratio_worst", METRIC_MISSES, "deliveries missed 
 
 METRIC_TEXTS(names, { TAILS, METRIC_TAIL, TAIL_P99 }, { TAILS, METRIC_PERCENTILE, "99" },
              { "latency_worst_p99_ms", METRIC_HISTOGRAM, "latency_worst" },
+             { "latency_worst_p99_ms", METRIC_IN_WINDOWS, "latency_lossiest_p99_ms" },
              { "latency_worst_p99_ms", METRIC_COUNTED_BY, "delivery_ratio_slowest" },
              { "latency_lossiest_p99_ms", METRIC_HISTOGRAM, "latency_lossiest" },
              { "latency_lossiest_p99_ms", METRIC_ELSE_HISTOGRAMS, "latency_worst,latency" },

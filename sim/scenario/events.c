@@ -70,7 +70,9 @@ static SimTime failure_event(const Part *failure, const Stream *stream)
     WrittenTimes at = failure_written_times(failure, "at", 0);
     WrittenTimes end = failure_written_times(failure, "until", -1);
     WrittenTimes length = failure_written_times(failure, "recover-after", -1);
-    if (end.earliest < 0 && length.earliest >= 0)
+    if (length.earliest < 0 && failure_written_times(failure, "every", -1).earliest < 0)
+        length = failure_written_times(failure, "lasting", -1);
+    if (length.earliest >= 0 && (end.earliest < 0 || failure_later(at.latest, length.latest) < end.earliest))
         end = (WrittenTimes){ failure_later(at.earliest, length.earliest), failure_later(at.latest, length.latest) };
 
     bool is_event = can_be_in_mid_stream(at, stream) || can_be_in_mid_stream(end, stream);

@@ -6,6 +6,7 @@
 #include "core/declared.h"
 #include "core/metric_text.h"
 #include "report/interval/delivery_interval.h"
+#include "report/judge/proof.h"
 #include "report/judge/survivor_bias.h"
 #include "report/judge/time_goal.h"
 #include "report/stored/estimator.h"
@@ -204,7 +205,7 @@ static bool lacks_receivers(const Expect *goal, const Samples *samples, RowId ro
 GoalParts goal_parts(const Expect *goal, const Samples *samples, RowId row)
 {
     GoalParts parts = { .list[0] = expectation_of_metric(goal, samples, row), .count = 1 };
-    if (!goal_is_limit(goal) || !parts.list[0].judged.count)
+    if (!(goal_is_limit(goal) || goal_is_exact(goal)) || !parts.list[0].judged.count)
         return parts;
 
     if (lacks_receivers(goal, samples, row)) {
@@ -215,7 +216,8 @@ GoalParts goal_parts(const Expect *goal, const Samples *samples, RowId row)
         return parts;
     }
 
-    bool checks_cases = measure_better(goal->metric) == BETTER_LOWER && expectation_share(goal, samples, row);
+    bool checks_cases =
+        goal_is_limit(goal) && measure_better(goal->metric) == BETTER_LOWER && expectation_share(goal, samples, row);
     if (checks_cases)
         add_cases(&parts, goal, samples, parts.list[0]);
     if (goal_uses_windows(goal, samples, row))
@@ -238,8 +240,9 @@ static bool is_worse(const Expect *goal, const RowVerdict *one, const RowVerdict
     if (one->is_of_cases != other->is_of_cases)
         return other->is_of_cases;
 
-    /* A miss of a share says by how much. */
-    if (!one->holds && (one->is_of_share || one->is_of_cases))
+    /* A share says by how much a goal is missed, and tells equal times apart. */
+    bool are_equal = one->observed.value == other->observed.value;
+    if ((!one->holds || are_equal) && (one->is_of_share || one->is_of_cases))
         return exceeds(other->judged.value, one->judged.value);
     if (measure_better(goal->metric) == BETTER_HIGHER)
         return exceeds(other->observed.value, one->observed.value);

@@ -54,7 +54,8 @@ typedef struct {
 
 typedef struct {
     Extreme lossiest, slowest;
-    SimTime last_due, last_served; /* the latest publication with a member, and with a receiver */
+    SimTime last_served, last_unserved; /* when the last publications with and without a receiver were due */
+    uint32_t unserved;                  /* the latter */
     uint32_t rechecked; /* the steps before this index are suspects, because `slowest` has a lower mean now */
 } Track;
 
@@ -69,7 +70,8 @@ struct Slider {
     uint32_t next_index; /* of the first existing step from there on */
     GPtrArray *spares;   /* released StepCounts; their histograms keep their room */
 
-    SimTime due;      /* of the publication that is being counted */
+    uint32_t publication; /* the one that is being counted */
+    SimTime due;
     uint32_t current; /* its step */
     Counts sum;       /* of the window that is being judged */
 };
@@ -325,9 +327,10 @@ void slider_expect(Slider *slider, SimTime due)
     windows_add_before(slider, number);
 }
 
-void slider_begin(Slider *slider, SimTime due)
+void slider_begin(Slider *slider, uint32_t publication, SimTime due)
 {
     int64_t number = step_number(slider, due);
+    slider->publication = publication;
     slider->due = due;
     if (step_at(slider, slider->current)->number != number)
         slider->current = binary_search(i, 0, slider->steps->len, step_at(slider, i)->number < number);
@@ -341,10 +344,15 @@ void slider_begin(Slider *slider, SimTime due)
 void slider_add(Slider *slider, uint32_t track, const PublicationOutcome *outcome)
 {
     Track *own = &slider->tracks[track];
-    if (outcome->members)
-        own->last_due = MAX(own->last_due, slider->due);
-    if (!outcome->expected)
+    if (!outcome->expected) {
+        bool is_later = slider->due > own->last_unserved ||
+                        (slider->due == own->last_unserved && slider->publication > own->unserved);
+        if (outcome->members && is_later) {
+            own->last_unserved = slider->due;
+            own->unserved = slider->publication;
+        }
         return;
+    }
     own->last_served = MAX(own->last_served, slider->due);
 
     Counts *counts = &step_at(slider, slider->current)->counts->of_track[track];
@@ -387,7 +395,12 @@ void slider_read(const Slider *slider, uint32_t track, WorstWindows *worst)
     extreme_read(&own->lossiest, &worst->lossiest);
     extreme_read(slowest, &worst->slowest);
     worst->are_one = slowest->window == own->lossiest.window;
-    worst->lacks_receivers = own->last_served < own->last_due;
+}
+
+uint32_t slider_last_unserved(const Slider *slider, uint32_t track)
+{
+    const Track *own = &slider->tracks[track];
+    return own->last_unserved > own->last_served ? own->unserved : PUBLICATION_NONE;
 }
 
 /* ---- memory ---- */
@@ -405,8 +418,9 @@ Slider *slider_new(SimTime length, uint32_t tracks, uint32_t first_by_mean)
                         .spares = g_ptr_array_new() };
 
     for (uint32_t t = 0; t < tracks; t++)
-        slider->tracks[t] =
-            (Track){ .lossiest.window = NO_WINDOW, .slowest.window = NO_WINDOW, .last_due = -1, .last_served = -1 };
+        slider->tracks[t] = (Track){
+            .lossiest.window = NO_WINDOW, .slowest.window = NO_WINDOW, .last_unserved = -1, .last_served = -1
+        };
     return slider;
 }
 

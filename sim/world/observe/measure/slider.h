@@ -21,12 +21,15 @@ void slider_free(Slider *slider);
 void slider_expect(Slider *slider, SimTime due);
 
 /* These three count an announced publication: begin, add its outcome to any of the tracks, and end. */
-void slider_begin(Slider *slider, SimTime due);
+void slider_begin(Slider *slider, uint32_t publication, SimTime due);
 void slider_add(Slider *slider, uint32_t track, const PublicationOutcome *outcome);
 void slider_end(Slider *slider);
 
 /* Call it once, after the last publication. */
 void slider_finish(Slider *slider);
 
-/* Sets the windows of *worst, whose histograms must be empty.  Sets `lacks_receivers` if the last publications had none. */
+/* Sets the windows of *worst, whose histograms must be empty. */
 void slider_read(const Slider *slider, uint32_t track, WorstWindows *worst);
+
+/* Returns the last publication with a member in the track, if it had no receiver; else PUBLICATION_NONE. */
+uint32_t slider_last_unserved(const Slider *slider, uint32_t track);
