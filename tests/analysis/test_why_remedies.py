@@ -30,7 +30,7 @@ recover-after = 15 s
 
 def missed(*settings):
     rows = run(TREE, "-j1", *(f"--set={setting}" for setting in settings))
-    return dict(rows("SELECT replication, 1 - value FROM outcome WHERE metric = 'delivery_ratio_since' ORDER BY 1"))
+    return dict(rows("SELECT replication, 1 - value FROM outcome WHERE metric = 'delivery_ratio' ORDER BY 1"))
 
 
 def printed(screen, label):

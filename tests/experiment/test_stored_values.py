@@ -168,10 +168,10 @@ def test_source_that_was_down_without_other_misses():
     alter("out", version="2.0.0")
     with sqlite3.connect("out/results.db") as db:
         db.execute("UPDATE metric SET denominator = numerator, value = 1 WHERE name = 'delivery_ratio'")
-        db.execute("DELETE FROM metric WHERE name = 'window_start_s'")
+        db.execute("DELETE FROM metric WHERE name = 'worst_window_s'")
 
     done = banyan("why", "out", "-j1")
-    check(re.search(r"the source was down +100\.0", done.stdout),
+    check(re.search(r"the source was down +50\.0", done.stdout),
           "why counts the unsent publications of all runs", done)
     check("ratio leaves them out" in " ".join(done.stdout.split()), "and says that the stored ratio does not", done)
 

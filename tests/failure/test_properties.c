@@ -175,15 +175,7 @@ static char *keys_changed(const Failure *kind, const char *first, bool selects)
     return g_string_free(text, FALSE);
 }
 
-/* All runs of a study share the window, so it begins where a failure is written to begin, even if that hits nothing. */
-static bool is_of_window(const char *metric)
-{
-    static const char *const names[] = { "window_start_s", "delivery_ratio_since", "latency_since_p99_ms", NULL };
-    g_autofree char *name = g_strndup(metric, strcspn(metric, "["));
-    return g_strv_contains(names, name);
-}
-
-/* Each other metric of the run without the section has the same value with it. */
+/* Each metric of the run without the section has the same value with it. */
 static void assert_idle(const Failure *kind, const char *keys)
 {
     g_test_message("%s with %s", kind->variant.name, keys);
@@ -195,7 +187,7 @@ static void assert_idle(const Failure *kind, const char *keys)
         for (guint i = 0; i < without->metrics->len; i++) {
             const MetricRow *row = &g_array_index(without->metrics, MetricRow, i);
             double value = metric_value(with, row->name);
-            if (value == row->value || (isnan(value) && isnan(row->value)) || is_of_window(row->name))
+            if (value == row->value || (isnan(value) && isnan(row->value)))
                 continue;
             g_test_message("%s is %g instead of %g", row->name, value, row->value);
             g_test_fail();

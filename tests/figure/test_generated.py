@@ -30,8 +30,8 @@ RUNS = """SELECT id FROM run WHERE variant = ?1 AND round(100 * json_extract(poi
 CELLS = """SELECT variant, CAST(round(100 * json_extract(point, '$."network.loss"')) AS INTEGER),
            json_extract(point, '$."overlay.nodes"') FROM run GROUP BY variant, point ORDER BY variant, min(id)"""
 LABELS = {  # the first match counts
-    "latency p99 from first": "latency_since_p99_ms", "busiest sender": "out_degree_max",
-    "from first failure": "delivery_ratio_since", "during failure": "delivery_ratio_during",
+    "latency p99, worst": "latency_worst_p99_ms", "busiest sender": "out_degree_max",
+    "worst window": "delivery_ratio_worst", "during failure": "delivery_ratio_during",
     "delivery ratio": "delivery_ratio",
     "latency p99": "latency_p99_ms", "latency p50": "latency_p50_ms",
     "interruption": "interruption_ms",
@@ -86,7 +86,7 @@ def leading_columns(headings):
     """Returns the metrics of the summary figure's ratio and latency, by their columns in the first table."""
     drawn = [row["metric"] for row in data("summary")]
     times = [i for i, heading in enumerate(headings) if re.search(r"\(m?s\)", heading)]
-    latency = times[0] if drawn[0] == "delivery_ratio_since" else times[-1]
+    latency = times[0] if drawn[0] == "delivery_ratio_worst" else times[-1]
     return {3: drawn[0], latency: next(metric for metric in drawn if metric.startswith("latency"))}
 
 

@@ -106,9 +106,8 @@ def recovery():
     run(write("c.ini", ending + "[plot summary]\ny-label = Reached, Delay (s), auto\n"), "-j", 1)
     text("plot", "out")
     chain = [(row["metric"], float(row["mean"])) for row in data("summary") if row["variant"] == "chain"]
-    equal(chain[:2], [("delivery_ratio_since", 100 * (3 * 1 + 4 * 5) / (3 * 4 + 4 * 5)), ("delivery_ratio_during", 25)],
-          "the summary shows the ratio during a failure that ends")
-    equal(chain[2], ("latency_since_p99_ms", 0.05), "three labels still belong to ratio, latency and cost")
+    equal(chain[:2], [("delivery_ratio_worst", 100 * (3 / 4 + 7) / 10), ("latency_worst_p99_ms", 0.05)],
+          "the summary shows the worst window, and the labels belong to ratio and latency")
 
 
 def departures():

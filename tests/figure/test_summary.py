@@ -70,11 +70,11 @@ def scenario(number, make_body):
 
 
 def headline_of(text):
-    return "delivery_ratio_since" if "\nat = " in text else METRICS[0]    # all these begin in mid-stream
+    return "delivery_ratio_worst" if "\nat = " in text else METRICS[0]    # all these begin in mid-stream
 
 
 def latency_of(text):
-    return METRICS[1] if headline_of(text) == METRICS[0] else "latency_since_p99_ms"
+    return METRICS[1] if headline_of(text) == METRICS[0] else "latency_worst_p99_ms"
 
 
 def expected_rows(text, results):
@@ -82,8 +82,7 @@ def expected_rows(text, results):
     swept = re.search(r"\[sweep\]\n.*\n([\w.]+) =", text)
     with open(results / "summary.csv", newline="") as file:
         rows = [row for row in csv.DictReader(file) if row["mean"]]
-    ends = any(row["metric"] == "delivery_ratio_after" for row in rows)
-    shown = headline_of(text), ends and "delivery_ratio_during", latency_of(text), METRICS[2]
+    shown = headline_of(text), latency_of(text), METRICS[2]
     rows = [row for row in rows if row["metric"] in shown]
     if swept:
         rows.sort(key=lambda row: json.loads(row["point"])[swept[1]])

@@ -30,10 +30,10 @@ FILES = {
     "bytes-sent-per-byte-delivered": "bytes_per_byte", "latency-p50": "latency_p50_ms",
 }
 # A file name can show another metric if a failure begins in mid-stream.  The title of its axis says so.
-TITLES = {"from first failure": "delivery_ratio_since"}
+TITLES = {"worst window": "delivery_ratio_worst"}
 POOLED = {"all_messages_per_delivery", "messages_per_delivery", "bytes_per_byte"}
 PERCENTILES = {"latency_p50_ms": ("latency", 50), "latency_p99_ms": ("latency", 99),
-               "latency_since_p99_ms": ("latency_since", 99)}
+               "latency_worst_p99_ms": ("latency_worst", 99)}
 UNITS = {"%": 100, "ms": 1, "s": 1e-3, "thousand": 1e-3, None: 1}
 NAMES = re.compile("p50|p99|back at 99 %")      # the digits in the names of metrics
 seen = collections.Counter()
@@ -272,7 +272,7 @@ class Figure:
                 assert "only the crashes that were detected" in self.caption, "the caption does not explain the star"
             elif difference and "*" in row[7]:
                 ratios = [statistics.fmean(self.runs(variant, point, ratio) or [1]) for variant in self.variants
-                          for ratio in ("delivery_ratio", "delivery_ratio_since")]
+                          for ratio in ("delivery_ratio", "delivery_ratio_worst")]
                 assert min(ratios) < 0.99, f"{metric} leaves out no deliveries"
             if not values or (difference and row[2] == "NaN" and "No mark: " in " ".join(self.texts)):
                 continue

@@ -113,10 +113,7 @@ for name, nodes in sets.items():
                           "AND node != 0")[0]
     between_sites, sent = rows(f"SELECT total(bytes * (sender % {SITES} != receiver % {SITES})), total(bytes) "
                                f"FROM packet WHERE sender {among}")[0]
-    since, = rows(f"SELECT count(*) FROM delivery WHERE node {among} AND node != 0 AND published_s >= 1.5")[0]
-    due_since = due - 4 * sum(node != 0 for node in nodes)
-    expected = {"delivery_ratio_since": since / due_since if due_since else None,
-                "delivery_ratio": count / due, "latency_mean_ms": latency, "site_bytes": between_sites, "bytes": sent,
+    expected = {"delivery_ratio": count / due, "latency_mean_ms": latency, "site_bytes": between_sites, "bytes": sent,
                 "upload_peak_mbit_s": peak(rows, f"sender {among}") or 0}
     wrong += [(name, metric, value, plain.get(f"{metric}[nodes.{name}]")) for metric, value in expected.items()
               if value is not None and not abs(plain.get(f"{metric}[nodes.{name}]", -1) - value) <= 1e-9 * value]

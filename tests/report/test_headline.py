@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The screen, `compare`, the summary figure and the report lead with one ratio, and the latency of its deliveries."""
+"""The screen, `compare`, the summary figure and the report lead with one ratio, and one latency."""
 import csv
 import math
 import re
@@ -8,6 +8,7 @@ import statistics
 from contextlib import closing
 from pathlib import Path
 
+import worst_window
 from by_hand import scenario
 from document_reader import markdown_tables
 from lab import ask, check, end, equal, query, text
@@ -16,7 +17,7 @@ TREE = "[overlay] kind = kary-tree; arity = 2; nodes = 15; [protocol] kind = tre
 SPLIT = TREE + "recover = yes; [record] deliveries = yes; [workload w] publications = 60; " \
                "[failure f] kind = partition; nodes = 2, 5, 6, 11..14; at = 10 s; until = 20 s; "
 OUTAGE = TREE + "[workload w] publications = 60; [failure f] kind = crash; nodes = 1; at = 5 s; recover-after = 5 s; "
-OF_FAILURE = ["delivery_ratio_since", "latency_since_p99_ms"]
+OF_FAILURE = ["delivery_ratio_worst", "latency_worst_p99_ms"]
 
 
 def screen(keys):
@@ -38,19 +39,17 @@ def figure(name):
 
 
 def panels():
-    metrics = dict.fromkeys(row["metric"] for row in figure("summary"))
-    return [metric for metric in metrics if metric != "delivery_ratio_during"][:2]
+    return list(dict.fromkeys(row["metric"] for row in figure("summary")))[:2]
 
 
-def p99_ms(since, variant):
-    times = query("out")("SELECT 1e3 * (delivered_s - published_s) FROM delivery JOIN run ON id = run "
-                         "WHERE published_s >= ? AND variant = ? ORDER BY 1", since, variant)
-    return times[math.ceil(0.99 * len(times)) - 1][0]
+def p99_ms(variant):
+    (run,), = query("out")("SELECT id FROM run WHERE variant = ?", variant)
+    return worst_window.p99(worst_window.slowest(worst_window.recorded(query("out"), run).values()))
 
 
 def latency_during_the_failure():
     shown = screen(SPLIT + "[variant a]; [variant b] network.latency = 20 ms")
-    late = p99_ms(10, "a")
+    late = p99_ms("a")
     rounded = rf"{late // 1000:.0f}[,.]\d"
     has(shown, rf" a 100\.0 100\.0 {rounded}", "100 % stands beside the late deliveries")
     has(text("compare", "out", "--details"), rf" 100\.0.* {rounded}", "so it does in compare")

@@ -166,10 +166,10 @@ def missing_value():
                "op = ge; value = 0", "--minimize", "latency_p99_ms", command="tune"), never="–")
 
     said(f"replications = 2; {FIXED}; {TREE}; {STREAM}; [failure f]; kind = crash; fraction = 100 %; at = 2 s")
-    ratio = ask("run", "s.ini", "-o", "out")["variants"][0]["metrics"]["delivery_ratio_since"]
+    ratio = ask("run", "s.ini", "-o", "out")["variants"][0]["metrics"]["delivery_ratio_failure"]
     equal((ratio["mean"], ratio.get("pooled", "absent")), (None, None), "a ratio without a value keeps all its fields")
 
-    shows("failures of different lengths keep their phase", r"1 s 71\.4 exact 0\.0 .* 2 s 42\.9 exact 0\.0 ",
+    shows("failures of different lengths share their window", r"1 s 80\.0 exact 80\.0 .* 2 s 60\.0 exact 60\.0 ",
           said(f"replications = 1; {FIXED}; {TREE}; {STREAM}; [failure f]; kind = crash; nodes = 0; at = 1.2 s; "
                "[sweep]; failure.f.recover-after = 1 s, 2 s"))
 

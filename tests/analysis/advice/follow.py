@@ -153,7 +153,7 @@ def shows(cell, value):
     return is_near(float(number[0]), value, 0, 1.001 * 10 ** -len(number[0].partition(".")[2]))
 
 
-def numbers_of(after, variant, point, during):
+def numbers_of(after, variant, point):
     """Returns the misses in %, the latencies that a table may show, and the pooled cost."""
     def value(metric, how="avg(value)"):
         return after.sql(f"SELECT {how} FROM metric JOIN run ON run = id WHERE (variant, point, name) = (?, ?, ?)",
@@ -163,8 +163,8 @@ def numbers_of(after, variant, point, during):
         return after.sql("SELECT max(value) FROM percentile WHERE (variant, point, metric) = (?, ?, ?)",
                          variant, point, metric)[0]
 
-    latencies = [percentile("latency_p99_ms")] + [percentile("latency_since_p99_ms")] * during
-    missed = value("delivery_ratio_since" if during else "delivery_ratio", "100 - 100 * avg(value)")
+    latencies = [percentile("latency_p99_ms")]
+    missed = value("delivery_ratio", "100 - 100 * avg(value)")
     return (missed, latencies + [time / 1000 for time in latencies if time],
             value("bytes_per_byte", "total(numerator) / total(denominator)"))
 
@@ -191,8 +191,7 @@ def follow_remedies(s, what, source=None, options=()):
             pasted, more = paste(s, instruction, lines)
             after = run(pasted, options=[*options, *more])
             assert after.rows, after.said
-            missed, latencies, cost = numbers_of(after, name, point_after(after, answer["point"], lines),
-                                                 "missed for publications sent from" in screen)
+            missed, latencies, cost = numbers_of(after, name, point_after(after, answer["point"], lines))
             check(shows(cells[0], missed) and any(shows(cells[1], one) for one in latencies) and shows(cells[2], cost),
                   f"{what}, {name}: {lines} gives the printed numbers", (cells, missed, latencies, cost))
     return answer, [row for _, rows in tables for row in rows]

@@ -86,13 +86,13 @@ def marks():
 
     s["failure outage"] = {"kind": "crash", "fraction": "30 %", "at": "1.5 s"}
     (_, rows), = remedy_tables(screen_of("why", save(s), "--workload", "news"))
-    check(shows(rows[0][1][0], 100 - 100 * run(s).mean("delivery_ratio_since")),
-          "the only workload has the misses from the failure on", rows)
+    check(shows(rows[0][1][0], 100 - 100 * run(s).mean("delivery_ratio")),
+          "the only workload has the misses of the whole stream", rows)
 
     s["workload more"] = {"kind": "publish", "publications": 4}
     (_, rows), = remedy_tables(screen_of("why", save(s), "--workload", "more"))
-    latency, = run(s).sql("SELECT value FROM percentile WHERE metric = 'latency_since_p99_ms'")
-    check(shows(rows[0][1][0], 100 - 100 * run(s).mean("delivery_ratio_since[workload.more]")) and
+    latency, = run(s).sql("SELECT value FROM percentile WHERE metric = 'latency_p99_ms'")
+    check(shows(rows[0][1][0], 100 - 100 * run(s).mean("delivery_ratio[workload.more]")) and
           shows(rows[0][1][1], latency), "misses and latency cover the same time", rows)
 
 

@@ -31,8 +31,7 @@ def remedies(s):
         plain = alone(s, column["variant"], answer["point"])
         for remedy in column["remedies"] + column["combined_remedies"]:
             changes = dict(one.split("=", 1) for one in remedy.get("sets") or [remedy["set"]])
-            ratio = "delivery_ratio_since" if "delivery_ratio_since" in run(plain, 6, 8).rows[0] else RATIO
-            old, new = (1 - run(one, 6, 8).mean(ratio) for one in (plain, changed(plain, changes)))
+            old, new = (1 - run(one, 6, 8).mean(RATIO) for one in (plain, changed(plain, changes)))
             record("a remedy helps with other seeds", old == 0 or new <= .9 * old, (changes, old, new))
 
 

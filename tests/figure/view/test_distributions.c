@@ -36,7 +36,7 @@ static const FigureCase cdf[] = {
     { "not in a range", "x = cdf(hops); x-range = 0 .. 30;" HOPS "10*499 21", "omits beyond" },
     { "not if all others are 0", "x = cdf(load);" LOAD "0*499 20", "xmax: 25" },
     { "an invisible step joins a near one", "x = cdf(load);" LOAD "100 200 201 202*497", "x: 0 100 201 202 ?" },
-    { "the whole stream", "x = cdf(hops); delivery_ratio: 1/2; delivery_ratio_during: 0/1; window_start_s: 0;" HOPS "1",
+    { "the whole stream", "x = cdf(hops); delivery_ratio: 1/2; delivery_ratio_worst: 0/1; worst_window_s: 10;" HOPS "1",
       "says also before the failure; says \twhole stream" },
     { "a line at a share", "x = cdf(load); marks = most 90 %;" LOAD "1 2", "says 90 % (dashed; omits above this" },
 

@@ -198,14 +198,14 @@ static void only_different_designs_are_unequal(void)
 
 static void the_period_of_a_failure_is_named(void)
 {
-#define CALM MEAN(10) "delivery_ratio: 1*5; delivery_ratio_since: 1*5; hops_max: 1*5;"
-#define HIT CALM "window_start_s: 0*5; run_facts(publications_due_during) VALUES (5);"
+#define CALM MEAN(10) "delivery_ratio: 1*5; delivery_ratio_worst: 1*5; hops_max: 1*5;"
+#define HIT CALM "worst_window_s: 10*5; run_facts(publications_due_during) VALUES (5);"
     static const Described rows[] = {
-        { HIT "row b" HIT, "* of publications sent from 0 s on*" },
-        { LATENCY HIT "row b" HIT, "* mean latency (all publications): both *" },
-        { LATENCY CALM "row b" CALM, "!*all publications*" },
-        { ASK("messages") HIT "messages: 1; row b" HIT "messages: 1", "!*all publications*" },
-        { LATENCY AT(a, 4) HIT AT(a, 5) HIT, "Mean latency (all publications), by nodes *" },
+        { HIT "row b" HIT, "* in the worst 10 s*" },
+        { LATENCY HIT "row b" HIT, "* mean latency (whole stream): both *" },
+        { LATENCY CALM "row b" CALM, "!*whole stream*" },
+        { ASK("messages") HIT "messages: 1; row b" HIT "messages: 1", "!*whole stream*" },
+        { LATENCY AT(a, 4) HIT AT(a, 5) HIT, "Mean latency (whole stream), by nodes *" },
         { LATENCY AT(a, 4) CALM AT(a, 5) CALM, "Mean latency, by nodes *" },
         { AT(a, 4) HIT AT(a, 5) HIT, "Delivered, by nodes *" },
     };

@@ -88,11 +88,11 @@ def calls():
 def without_histogram():
     run(scenario(FAMILIES + FAILURES["a crash in mid-stream"][0]), "-j", 1)
     with contextlib.closing(sqlite3.connect("out/results.db")) as db, db:
-        db.execute("DELETE FROM histogram WHERE name = 'latency_since'")
+        db.execute("DELETE FROM histogram WHERE name LIKE 'latency%'")
 
     table = read(text("compare", "out", "--format", "md")).table
     check("99th percentile" in table.headings[3] and table.rows[0][3].endswith("*"),
-          "the histogram of all publications does not stand for that of the failure", table)
+          "without histograms, the p99 stands for the times", table)
     equal(ask("compare", "out").get("times"), None, "nor in JSON")
 
 

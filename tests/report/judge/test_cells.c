@@ -207,25 +207,23 @@ static void a_caveat_names_the_lowest_share(void)
     }
 }
 
-#define WINDOW "delivery_ratio: 3/4; delivery_ratio_since: 1/2; window_start_s: 2;"
-#define DUE(during, last) "run_facts(publications_due_during, last_due_s) VALUES (" #during ", " #last ");"
+#define CALM "delivery_ratio: 3/4; delivery_ratio_worst: 1/2;"
+#define EVENT CALM "worst_window_s: 10;"
 
-static void the_window_leads_if_all_streams_reach_it(void)
+static void the_window_leads_if_some_row_has_an_event(void)
 {
     static const struct {
         const char *results;
         bool has_window;
     } rows[] = {
-        { WINDOW DUE(4, 5), true },
-        { WINDOW DUE(0, 5), false },
-        { WINDOW DUE(0, 5) "delivery_ratio_after: 1/2", true },
-        { "delivery_ratio: 3/4; delivery_ratio_failure: 1/2;" DUE(4, 5), false },
-        { WINDOW DUE(4, 5) "row b;" WINDOW DUE(0, 2), true },
-        { WINDOW DUE(4, 5) "row b;" WINDOW DUE(0, 1), false },
+        { EVENT, true },
+        { CALM, false },
+        { CALM "row b;" EVENT, true },
+        { "delivery_ratio: 3/4; delivery_ratio_since: 1/2; window_start_s: 2", false },
     };
     EACH_ROW (row, rows) {
         g_autoptr(Samples) samples = invent(row->results);
-        g_assert_cmpstr(headline_metric(samples), ==, row->has_window ? HEADLINE_SINCE : "delivery_ratio");
+        g_assert_cmpstr(headline_metric(samples), ==, row->has_window ? HEADLINE_WORST : "delivery_ratio");
         g_assert_cmpstr(headline_latency(samples), ==, row->has_window ? HEADLINE_LATENCY : "latency_p99_ms");
     }
 }
@@ -299,7 +297,7 @@ int main(int argc, char **argv)
     CASE(an_empty_cell_has_a_reason);
     CASE(a_footnote_counts_the_absences);
     CASE(a_caveat_names_the_lowest_share);
-    CASE(the_window_leads_if_all_streams_reach_it);
+    CASE(the_window_leads_if_some_row_has_an_event);
     CASE(runs_count_if_they_have_a_value);
     CASE(equal_runs_show_no_interval);
     CASE(a_search_judges_single_runs);

@@ -22,7 +22,7 @@
 #define COVERS(share) "latency_mean_ms: 5; delivery_ratio: " #share ";"
 #define NO_MISS(runs) \
     "row b; delivery_ratio: 100/100*" #runs "; publications: 10*" #runs "; [failure f]; kind = crash; count = 1"
-#define MID_STREAM "row b; delivery_ratio: 3/4; delivery_ratio_during: 1/2; delivery_ratio_since_own: "
+#define MID_STREAM "row b; delivery_ratio: 3/4; delivery_ratio_during: 1/2; worst_window_s: 10; delivery_ratio_worst: "
 
 /* The goal is about variant b. */
 static const struct {
@@ -102,23 +102,25 @@ static const struct {
     { GOAL(bytes_per_byte, ge, 1) AGAINST, "bytes_per_byte: 1/1*2" ROUNDS_LEFT "; row b; bytes_per_byte: 3/1*2", true,
       "lower bound" },
 
-    /* A lower limit must also hold from the first failure on. */
+    /* A lower limit must also hold in the worst window. */
     { GOAL(delivery_ratio, ge, 0.5), MID_STREAM "1/2" EXACT, true, NULL },
-    { GOAL(delivery_ratio, ge, 0.6), MID_STREAM "1/2" EXACT, false, "from the first failure on is 0.5" },
+    { GOAL(delivery_ratio, ge, 0.6), MID_STREAM "1/2" EXACT, false, "in the worst 10 s is 0.5" },
     { GOAL(delivery_ratio, ge, 0.8), MID_STREAM "1/1" EXACT, false, "delivery_ratio is 0.75" },
     { GOAL(delivery_ratio_during, ge, 0.5), MID_STREAM "1/2" EXACT, true, NULL },
 
     /* A latency says little if it covers few deliveries. */
     { GOAL(latency_mean_ms, le, 9),
       "delivery_ratio: 0.5; latency_mean_ms: 5; row b; latency_mean_ms: 5; delivery_ratio: 0.9" EXACT, true, NULL },
-    { GOAL(latency_mean_ms, le, 9), "row b; latency_mean_ms: 5; delivery_ratio: 0.89", true, "only 89 %" },
-    { GOAL(latency_mean_ms, le, 9) SWEEP, AT(b, 4) COVERS(0.8) AT(b, 5) COVERS(0.57), true,
+    { GOAL(latency_mean_ms, le, 9), "row b; latency_mean_ms: 5; delivery_ratio: 0.89", false,
+      "89 % arrive; expected 90 %" },
+    { GOAL(latency_mean_ms, within, 1..9), "row b; latency_mean_ms: 5; delivery_ratio: 0.89", true, "only 89 %" },
+    { GOAL(latency_mean_ms, within, 1..9) SWEEP, AT(b, 4) COVERS(0.8) AT(b, 5) COVERS(0.57), true,
       "57 % of the observations (variant b, nodes = 5); add" },
-    { GOAL(latency_mean_ms, le, 9) SWEEP, AT(b, 4) COVERS(0.5) AT(b, 5) COVERS(0.5), true, "nodes = 4" },
+    { GOAL(latency_mean_ms, within, 1..9) SWEEP, AT(b, 4) COVERS(0.5) AT(b, 5) COVERS(0.5), true, "nodes = 4" },
     { GOAL(latency_mean_ms, le, 9) ";[expect f];of = b;" GOAL(delivery_ratio, ge, 0.5), "row b;" COVERS(0.5) EXACT,
       true, NULL },
     { GOAL(latency_mean_ms, le, 9) ";[expect f];of = a;" GOAL(delivery_ratio, ge, 0.5),
-      COVERS(0.5) "row b;" COVERS(0.5), true, "only 50 %" },
+      COVERS(0.5) "row b;" COVERS(0.5), false, "50 % arrive" },
     { GOAL(latency_mean_ms[workload.w], le, 9), "row b; latency_p100_ms: 1;" COVERS(1), false,
       "runs have latency_mean_ms" },
     { GOAL(latency_p99_ms, le, 9), "row b; latency_p99_ms: 5; delivery_ratio: 0.98", true, "only 98 %" },

@@ -52,7 +52,7 @@ static void misses_count_unless_their_receivers_have_left(void)
     };
     EACH_ROW (row, rows) {
         g_autoptr(Samples) samples = invent_last_row(row->results);
-        g_autoptr(GArray) shares = goal_shares(&row->goal, samples, last_row);
+        g_autoptr(GArray) shares = goal_shares(&row->goal, row->goal.metric, samples, last_row);
         g_assert_cmpuint(shares->len, ==, 1);
         g_assert_cmpfloat_with_epsilon(g_array_index(shares, Sample, 0).value, row->share, 1e-12);
     }

@@ -4,8 +4,9 @@ import json
 import math
 import re
 import statistics
-from collections import defaultdict
+from collections import Counter, defaultdict
 
+import worst_window
 from results import agree, improvement, numbers, p99
 
 NODES = 16
@@ -64,9 +65,9 @@ class Multicast:
 
     def judge(self, run):
         results = run()
-        headline = [metric for metric in results.draw() if metric != "delivery_ratio_during"]
+        headline = list(results.draw())
         has_ratio = "ratio" in headline[0]  # the figure lacks it if no receiver is up
-        ratio, time = headline[:2] if has_ratio else ("delivery_ratio_since", headline[0])
+        ratio, time = headline[:2] if has_ratio else ("delivery_ratio_worst", headline[0])
         points = sorted({point for _, point in results.runs}, key=swept_value)
 
         found = {
@@ -109,13 +110,11 @@ def presence(results, run):
     return present, source_down
 
 
-def recount(results, run, ratio):
-    """Returns the number of expected deliveries, and the delays (ms) of those made: without, and after a downtime."""
+def count_publications(results, run):
+    """Returns the publications, and the delays (ms) of the deliveries that follow a downtime, by their time."""
     present, source_down = presence(results, run)
     due = [INTERVAL_S * number for number in range(PUBLICATIONS)]
 
-    if ratio != "delivery_ratio":
-        due = [time for time in due if time >= (results.value(run, "window_start_s") or 0)]
     present_until = {(time, node): end for time in due for node, periods in present.items()
                      for begin, end in periods if begin <= time < end}
     for time in due:
@@ -125,16 +124,28 @@ def recount(results, run, ratio):
 
     crashes = results.rows("SELECT node, time_s FROM event WHERE run = ? AND kind = 'down'", run)
     has_group = results.rows("SELECT 1 FROM subscription LIMIT 1")
-    unbroken, resumed = [], []
+    unbroken, resumed = defaultdict(list), defaultdict(list)
     for number, node, time in results.rows("SELECT publication, node, delivered_s FROM delivery WHERE run = ?", run):
         published = INTERVAL_S * number
         if (published, node) in present_until:
             end = present_until[published, node]
             if time < end:
-                unbroken.append(1e3 * (time - published))
+                unbroken[published].append(1e3 * (time - published))
             elif (node, end) in crashes or (has_group and any(a <= time < b for a, b in present[node])):
-                resumed.append(1e3 * (time - published))
-    return len(present_until), unbroken, resumed
+                resumed[published].append(1e3 * (time - published))
+
+    expected = Counter(time for time, _ in present_until)
+    return [worst_window.Publication(time, 1, expected[time], len(unbroken[time] + resumed[time]), unbroken[time])
+            for time in due], resumed
+
+
+def recount(results, run, ratio):
+    """Returns the number of expected deliveries, and the delays (ms) of those made: without, and after a downtime."""
+    publications, resumed = count_publications(results, run)
+    if ratio == "delivery_ratio_worst":
+        publications = worst_window.lossiest(publications) or []
+    return (sum(one.expected for one in publications), worst_window.latencies(publications),
+            [delay for one in publications for delay in resumed[one.due]])
 
 
 def latency_bins(results, run):
@@ -161,7 +172,9 @@ def same_set(results, ratio, time):
         _, unbroken, resumed = recount(results, run, ratio)
         if (counted or 0) != len(unbroken) + len(resumed):
             yield f"{variant}: {ratio} counts {counted} deliveries, the table has {len(unbroken) + len(resumed)}"
-        elif unbroken and not math.isclose(statistic(unbroken), shown, rel_tol=0.02):
+        if time == "latency_worst_p99_ms":
+            unbroken = worst_window.latencies(worst_window.slowest(count_publications(results, run)[0]) or [])
+        if unbroken and not math.isclose(statistic(unbroken), shown, rel_tol=0.02):
             yield f"{variant}: {time} = {shown:.0f} stands beside {ratio}, whose deliveries have {statistic(unbroken)}"
 
 

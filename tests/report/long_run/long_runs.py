@@ -34,11 +34,18 @@ def long_run(scenario, runs, *words):
     output("run", scenario, "long", SEED, "--replications", runs, "--format", "none", *words)
 
 
-def long_mean(metric, variant):
-    """Returns None if hardly any run has the metric.  A goal on the delivery ratio begins at the first failure."""
-    if metric == "delivery_ratio" and (since := long_mean("delivery_ratio_since", variant)):
-        return since
+def has_event(variant):
+    return bool(query("long")("SELECT 1 FROM outcome WHERE metric = 'worst_window_s' AND variant = ? LIMIT 1", variant))
 
+
+def long_mean(metric, variant):
+    """Returns None if hardly any run has the metric.  A goal on the delivery ratio must hold in the worst window too."""
+    if metric == "delivery_ratio" and has_event(variant):
+        return min(mean_of_runs(metric, variant), mean_of_runs("delivery_ratio_worst", variant))
+    return mean_of_runs(metric, variant)
+
+
+def mean_of_runs(metric, variant):
     values = [value for value, in query("long")(
         "SELECT value FROM outcome WHERE metric = ? AND variant = ? AND value IS NOT NULL", metric, variant)]
     if len(values) < 30:
@@ -47,13 +54,29 @@ def long_mean(metric, variant):
 
 
 def long_share(variant, limit):
-    """The share of the expected deliveries that arrive within a limit in ms.  Misses by departure do not count."""
-    runs = query("long")("""
-        SELECT (SELECT total(count * max(0, min(1, (? - low) / (high - low)))) FROM histogram
-                WHERE run = run.id AND name = 'latency'),
-               (SELECT total(iif(name = 'delivery_ratio', denominator, -value)) FROM metric
-                WHERE run = run.id AND name IN ('delivery_ratio', 'missed_by_departure'))
-        FROM run WHERE variant = ?""", 1e6 * limit, variant)
+    """The share of the expected deliveries that arrive within a limit in ms, in the stream or else in a worst window."""
+    parts = [("delivery_ratio", "latency")]
+    if has_event(variant):
+        parts += [("delivery_ratio_slowest", "latency_worst", "latency"),
+                  ("delivery_ratio_worst", "latency_lossiest", "latency_worst", "latency")]
+    return min(share_of_part(variant, limit, *part) for part in parts)
+
+
+def share_of_part(variant, limit, ratio, *histograms):
+    """A run has the times of a part in the first histogram that it stores.  Misses by departure do not count."""
+    rows = query("long")
+    in_time = {(run, name): count for run, name, count in rows(
+        "SELECT run, name, total(count * max(0, min(1, (? - low) / (high - low)))) FROM histogram "
+        "JOIN run ON id = run WHERE variant = ? AND name LIKE 'latency%' GROUP BY 1, 2", 1e6 * limit, variant)}
+    other_misses = dict(rows(
+        "SELECT run, total(iif(name = 'delivery_ratio', denominator - numerator, -value)) FROM metric "
+        "WHERE name IN ('delivery_ratio', 'missed_by_departure') GROUP BY 1"))
+
+    runs = []
+    for run, delivered, due in rows("SELECT run, numerator, denominator FROM metric JOIN run ON id = run "
+                                    "WHERE variant = ? AND name = ?", variant, ratio):
+        count = next((in_time[run, name] for name in histograms if (run, name) in in_time), 0)
+        runs.append((min(count, delivered), min(due, delivered + other_misses[run])))
     expected = statistics.fmean(count for _, count in runs)
     share = statistics.fmean(count for count, _ in runs) / expected
     residuals = [(in_time - share * count) / expected for in_time, count in runs]

@@ -77,9 +77,10 @@ def goals_on_time(kind, variant, limit, margin, keeps_p99=True):
 
 
 def share_of_window():
-    """A goal on the delivery ratio begins at the first failure, so the same misses cost it more points."""
-    (window, whole), = query("long")("SELECT sum(iif(metric = 'delivery_ratio_since', denominator, NULL)), "
-                                     "sum(iif(metric = 'delivery_ratio', denominator, NULL)) FROM outcome")
+    """Only the publications from the first failure on can be missed, so the misses cost a window more points."""
+    (window, whole), = query("long")(
+        "SELECT sum(iif(metric IN ('delivery_ratio_during', 'delivery_ratio_after'), denominator, NULL)), "
+        "sum(iif(metric = 'delivery_ratio', denominator, NULL)) FROM outcome")
     return window / whole if window else 1
 
 

@@ -125,8 +125,8 @@ static void passing_damage_is_at_most_twice_the_worst_run(void)
 }
 
 #define WHOLE "delivery_ratio"
-#define SINCE "delivery_ratio_since"
-#define BOTH "; histogram latency: 0 20 30; histogram latency_since: 20 30 30"
+#define WORST "delivery_ratio_worst"
+#define BOTH "; histogram latency: 0 20 30; histogram latency_worst: 20 30 30"
 
 static void shares_count_the_latencies_up_to_the_limit(void)
 {
@@ -136,11 +136,10 @@ static void shares_count_the_latencies_up_to_the_limit(void)
         SimTime median;
     } rows[] = {
         { WHOLE ": 3/4" BOTH, 0.5, 20 },
-        { SINCE ": 3/4"
-                "; histogram latency: 0 20 30 30; histogram latency_since: 20 30 30",
+        { WORST ": 3/4; delivery_ratio_slowest: 3/4; histogram latency: 0 20 30 30; histogram latency_worst: 20 30 30",
           0.25, 30 },
-        { SINCE ": 3/4; histogram latency: 0 20 30", 0.5, 20 },
-        { SINCE ": 4/4; histogram latency: 0 20 30", NAN, 0 },
+        { WORST ": 3/4; delivery_ratio_slowest: 3/4; histogram latency: 0 20 30", 0.5, 20 },
+        { WORST ": 4/4; delivery_ratio_slowest: 4/4; histogram latency: 0 20 30", NAN, 0 },
         { WHOLE ": 4/4" BOTH, 0.5, 20 },
         { WHOLE ": 1/4" BOTH, 0.25, 20 },
         { WHOLE ": 0.5" BOTH, NAN, 0 },

@@ -17,10 +17,10 @@ RUNS = "runs"
 
 # The columns of the leading tables.  "?" marks those that depend on the scenario.
 COST_COLUMNS = f"{COSTS[0]} {COSTS[1]}?"
-WHOLE_STREAM = [f"delivery_ratio {RUNS}? delivery_ratio_during? latency_p50_ms latency_p99_ms interruption_ms? "
+WHOLE_STREAM = [f"delivery_ratio {RUNS}? latency_p50_ms latency_p99_ms interruption_ms? "
                 f"{COST_COLUMNS}"]
-IN_MID_STREAM = [f"delivery_ratio_since {RUNS}? delivery_ratio_during? latency_since_p99_ms interruption_ms? "
-                 f"{COST_COLUMNS}"]
+IN_MID_STREAM = [f"delivery_ratio_worst {RUNS}? delivery_ratio delivery_ratio_end? latency_worst_p99_ms "
+                 f"interruption_ms? {COST_COLUMNS}"]
 
 
 def stored_rows(directory="r"):
@@ -60,7 +60,7 @@ def has_right_star(cell, name, row):
     if not name.startswith(("delivery_ratio", "latency_", *COSTS)) or "[" in name:
         return True
 
-    ratio = "delivery_ratio_since" if "since" in name else "delivery_ratio"
+    ratio = "delivery_ratio_worst" if "worst" in name else "delivery_ratio"
     is_low = name.startswith("latency") and float(row[ratio]["mean"]) < (1 if name == "latency_max_ms" else 0.99)
     has_departures = float(row.get("missed_by_departure", {"mean": 0})["mean"]) > 0     # they can explain the misses
     omits = row[name]["n"] != row["events"]["n"] or (is_low and not has_departures)
@@ -84,7 +84,7 @@ def has_right_bound(cell, row):
 
 def has_value(cell, name, row, factor):
     if name == RUNS:
-        return cell in [row.get(ratio, {"n": "0"})["n"] for ratio in ("delivery_ratio", "delivery_ratio_since")]
+        return cell in [row.get(ratio, {"n": "0"})["n"] for ratio in ("delivery_ratio", "delivery_ratio_worst")]
     if not VALUE.fullmatch(cell):
         return name not in row
     if name not in row:

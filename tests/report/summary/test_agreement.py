@@ -17,7 +17,7 @@ from lab import SLOW, banyan, check, end, query, text, write
 from stored_numbers import check_screen, screen_tables
 
 COST, INTERRUPTION = "bytes_per_byte", "interruption_ms"
-LATENCY_OF = {"delivery_ratio": "latency_p99_ms", "delivery_ratio_since": "latency_since_p99_ms"}
+LATENCY_OF = {"delivery_ratio": "latency_p99_ms", "delivery_ratio_worst": "latency_worst_p99_ms"}
 TREE, MESH = "overlay.kind = kary-tree;overlay.arity = 3", "overlay.kind = random-regular;overlay.degree = 4"
 VARIANTS = {"tree": f"{TREE};protocol.kind = tree", "heals": f"{TREE};protocol.kind = tree;protocol.repair = root",
             "flood": f"{MESH};protocol.kind = flood", "plum": f"{MESH};protocol.kind = plumtree",
@@ -162,8 +162,9 @@ def check_files(summary):
 
     goal, = summary["expectations"]
     judged = cells[goal["variant"], goal["point"]["network.upload"]]
-    ratios = [judged[name]["mean"] for name in ("delivery_ratio", "delivery_ratio_since_own") if name in judged]
-    assert goal["observed"] == min(ratios), (goal, ratios)
+    names = ["delivery_ratio"] + ["delivery_ratio_worst"] * ("worst_window_s" in judged)
+    ratios = [judged[name]["mean"] for name in names]
+    assert goal["observed"] in ratios and math.isclose(goal["observed"], min(ratios), rel_tol=1e-11), (goal, ratios)
 
     for found in json.loads(text("compare", "out", "--format", "json"))["comparisons"]:
         for side, field in ("variant", "mean"), ("against", "mean_against"):

@@ -59,7 +59,7 @@ def runs_without_a_value():
     run(write("s.ini", CHAIN + "answer = messages\n[failure f]\nkind = crash\nnodes = 4\nat = 6 s\n"
                                "[record]\nseries = no\n"))
     store("messages", default=[700, None, 800])
-    store("delivery_ratio_since", default=[None])
+    store("delivery_ratio_worst", default=[None])
 
     shown = summary()
     check(shown.startswith("750* "), "a metric is the mean of the runs that have it, with a mark", shown)
@@ -71,7 +71,7 @@ def results_without_phases():
     reach 10 of 10 receivers, and the 10 after it 3 of 9."""
     run(write("s.ini", CHAIN + "[failure f]\nkind = crash\nnodes = 4\nat = 6 s\n"))
     for metric in ("delivery_ratio_before", "delivery_ratio_during", "delivery_gap_open", "publication_interval_max_ms",
-                   "delivery_ratio_failure", "delivery_ratio_end", "delivery_ratio_since", "window_start_s"):
+                   "delivery_ratio_failure", "delivery_ratio_end", "delivery_ratio_worst", "worst_window_s"):
         store(metric, default=[None] * 3)
 
     shown = summary()

@@ -91,7 +91,7 @@ def costs():
               for row in rows for cost in ("all_messages_per_delivery", "bytes_per_byte")]
     check(len(errors) == 12 and max(errors) < 0.05,
           f"the demo's tree costs 1 / (1 - p), within {max(errors, default=1):.1%}", shown)
-    check("latency_since_p99_ms" in check_screen(case("p99-is-mean-of-runs"), "out"),
+    check("latency_worst_p99_ms" in check_screen(case("p99-is-mean-of-runs"), "out"),
           "a percentile is the mean of the runs")
     check("all_messages_per_delivery" in check_screen(case("cheapest-leaves-out-control"), "out"),
           "control messages count")

@@ -9,6 +9,7 @@ import sys
 from contextlib import closing
 from pathlib import Path
 
+import worst_window
 from document_reader import detailed_tables, figures, latex_rows
 from lab import HERE, SLOW, ask, banyan, check, end, equal, query, text, write
 from screen_reader import words
@@ -24,10 +25,13 @@ def has(output: str, pattern: str, what: str) -> None:
     check(re.search(pattern, words(output)), what, output)
 
 
-def percent_since(start: float, variant: str, point: str = "%") -> float:
-    rows = query("out")("SELECT 100.0 * sum(delivered) / sum(expected) FROM publication JOIN run ON id = run "
-                        "WHERE published_s >= ? AND variant = ? AND point LIKE ? GROUP BY run", start, variant, point)
-    return float(statistics.mean(ratio for ratio, in rows))
+def percents(variant: str, point: str = "%") -> tuple[float, float]:
+    """Returns the delivery ratio of the worst window, and that of the whole stream."""
+    rows = query("out")
+    runs = [worst_window.recorded(rows, run).values()
+            for run, in rows("SELECT id FROM run WHERE variant = ? AND point LIKE ?", variant, point)]
+    return (100 * statistics.fmean(worst_window.reached(worst_window.lossiest(run)) for run in runs),
+            100 * statistics.fmean(sum(one.delivered for one in run) / sum(one.expected for one in run) for run in runs))
 
 
 def means(metric: str) -> list[float]:
@@ -48,8 +52,8 @@ def report() -> str:
 
 def headline() -> None:
     shown = case("crash-sweep", *SMALL, "--set", "record.deliveries=yes")
-    during = percent_since(10, "tree", "%0.5%")
-    has(shown, rf"50 % tree {during:.1f} ", "the main table has the ratio from the failure on")
+    during, _ = percents("tree", "%0.5%")
+    has(shown, rf"50 % tree {during:.1f} ", "the main table has the ratio of the worst window")
 
     text("plot", "out")
     for figure in "summary", "nodes-reached":
@@ -62,16 +66,17 @@ def headline() -> None:
 
 def one_study() -> None:
     case("three-variants", *SMALL, "--set", "record.deliveries=yes", "--replications", 12)
-    missed = {name: 100 - percent_since(10, name) for name in ("tree", "repaired-tree", "mesh")}
+    ratios = {name: percents(name) for name in ("tree", "repaired-tree", "mesh")}
+    missed = {name: 100 - whole for name, (_, whole) in ratios.items()}
     table = ask("why", "out", "-j", 1)["mechanisms"]
     check(all(abs(100 * sum(column["shares_failure"].values()) - missed[column["variant"]]) < 1e-6 and
               len(column["runs"]) == 12 for column in table) and len(table) == 3,
-          "why has all runs of the study, and misses 100 % minus the headline", table)
+          "why has all runs of the study, and misses 100 % minus the ratio of the whole stream", table)
 
     page = report()
     check(f"{100 - missed['mesh']:.1f}" in page and
           f">{missed['mesh']:.0f}" in Path("out/plots/why.svg").read_text(), "so has the report", page)
-    has(text("compare", "out", "--details"), rf" \+{missed['tree'] - missed['mesh']:.1f} \+",
+    has(text("compare", "out", "--details"), rf" \+{ratios['mesh'][0] - ratios['tree'][0]:.1f} \+",
         "compare subtracts the headlines")
 
 
@@ -125,7 +130,7 @@ def marks() -> None:
     has(shown, r" leaf 100\.0 exact 9\.00 undefined .* relay 33\.3 exact 3\.00\* ",
         "the misses of the crashed node itself earn no mark")
 
-    has(text("compare", "out", "--against", "relay", "--metric", "delivery_ratio_since,latency_since_p99_ms"),
+    has(text("compare", "out", "--against", "relay", "--metric", "delivery_ratio_worst,latency_worst_p99_ms"),
         r" 33\.3 100\.0 \+66\.7 .* 3\.00\* 9\.00 [^+]",
         "compare begins with the means of the baseline, and does not subtract a marked one")
     text("plot", "out")
@@ -143,11 +148,11 @@ def catch_up() -> None:
 def earlier_results() -> None:
     """The runs of an earlier release lack the metrics."""
     case("repair-time", *SMALL, "--replications", 2)
-    whole, during = (100 * means(metric)[0] for metric in ("delivery_ratio", "delivery_ratio_during"))
+    whole = 100 * means("delivery_ratio")[0]
     with closing(sqlite3.connect("out/results.db")) as db, db:
-        db.execute("DELETE FROM metric WHERE name LIKE '%since%' OR name = 'window_start_s'")
-    has(figures(text("merge", "out", "-o", "merged")), rf"^repaired-tree {whole:.1f} [^|]* {during:.1f} ",
-        "the headline then covers the whole stream, beside the ratio during the failure")
+        db.execute("DELETE FROM metric WHERE name LIKE '%worst%'")
+    has(figures(text("merge", "out", "-o", "merged")), rf"^repaired-tree {whole:.1f} ",
+        "the headline then covers the whole stream")
 
 
 if not shutil.which("gnuplot"):

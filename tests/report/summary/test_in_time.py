@@ -8,7 +8,8 @@ from document_reader import detailed_tables, Table, is_in_time, latex_rows, mark
 from lab import ask, check, end, equal, run, text
 
 # From the sixth publication on, the receivers of the chain 0-1-2-3-4 are 1, 2 and 4.  Node 4 gets nothing.
-CRASH = "[overlay] nodes = 5; [failure f] kind = crash; nodes = 3; at = 4.5 s; "
+# These five publications are the worst window.
+CRASH = "[scenario] worst-window = 5 s; [overlay] nodes = 5; [failure f] kind = crash; nodes = 3; at = 4.5 s; "
 CHAIN_AND_STAR = "[variant chain]; [variant star] overlay.kind = star; network.latency = 25 ms; "
 BASELINE = "(baseline)"
 
@@ -44,14 +45,14 @@ def constant_latencies() -> None:
 
     combined, last = tables()
     check(not any("latency" in row[0] for row in combined.rows), "the combined table loses the latency", combined)
-    equal(lines("--all") + lines("--metric", "latency_since_p99_ms"), [], "a named percentile stays")
+    equal(lines("--all") + lines("--metric", "latency_worst_p99_ms"), [], "a named percentile stays")
 
     latex = text("compare", "out", "--format", "latex")
     equal(latex_rows(latex)[-4:-2], last.rows, "LaTeX has the same cells")
-    check("compare-latency-since-p99-ms}" in latex and "compare-2}" in latex, "and the labels of the latency", latex)
+    check("compare-latency-worst-p99-ms}" in latex and "compare-2}" in latex, "and the labels of the latency", latex)
 
     found = exported()
-    equal((found["metric"], found["limits_ms"]), ("delivery_ratio_since", [10, 12, 15, 20, 25]), "the limits in JSON")
+    equal((found["metric"], found["limits_ms"]), ("delivery_ratio_worst", [10, 12, 15, 20, 25]), "the limits in JSON")
     wanted = {"variant": "star", "against": "chain", "point": {}, "point_against": {}, "shares": [0, 0, 0, 0, 1],
               "verdict": "worse_then_better", "up_to_ms": 20}
     equal(found["rows"][1], wanted, "a row in JSON")
@@ -65,13 +66,12 @@ def earlier_release() -> None:
     """Five publications have four receivers, and five have three.  So 35 deliveries are expected."""
     study(CRASH + CHAIN_AND_STAR)
     with contextlib.closing(sqlite3.connect("out/results.db")) as db, db:
-        db.execute("DELETE FROM metric WHERE name = 'window_start_s'")
+        db.execute("DELETE FROM metric WHERE name = 'worst_window_s'")
 
     found = exported()
     equal((found["metric"], found["limits_ms"], found["rows"][0]["shares"]),
           ("delivery_ratio", [20, 25, 30, 40], [20 / 35, 20 / 35, 25 / 35, 30 / 35]),
           "if the results lack the window, all publications count")
-    check("all publications" in text("compare", "out", "--details"), "and the title says so")
 
     with contextlib.closing(sqlite3.connect("out/results.db")) as db, db:
         db.execute("DELETE FROM histogram WHERE run = 2")
@@ -81,7 +81,7 @@ def earlier_release() -> None:
 def spared_rows() -> None:
     study("[overlay] kind = star; [failure f] kind = crash; at = 4.5 s; [sweep] failure.f.count = 0, 1")
     found = exported()
-    equal((found["metric"], found["rows"][0]["shares"]), ("delivery_ratio_since", [1]),
+    equal((found["metric"], found["rows"][0]["shares"]), ("delivery_ratio_worst", [1]),
           "a row without a failure needs no histogram of the failure")
 
 
@@ -113,7 +113,7 @@ def erasure_codes() -> None:
 
 
 def no_deliveries() -> None:
-    study(CRASH + "[variant relay]; [variant all] failure.f.nodes = 1..4")
+    study(CRASH + "[variant relay]; [variant all] failure.f.nodes = 1..4; failure.f.at = 0 s")
     equal(lines()[1], "all no receiver - - - not comparable", "a row without receivers has the words of the ratio")
     equal(exported()["rows"][1]["shares"], [None] * 4, "and no shares")
 
@@ -129,10 +129,10 @@ def no_deliveries() -> None:
 
 
 def unequal_periods() -> None:
-    """Of the 14 deliveries from the cut on, node 2 misses two or five."""
+    """Of the 20 deliveries, node 2 misses two or five."""
     study("[failure f] kind = link-cut; links = 1-2; at = 2.5 s; until = 4.5 s; [variant short]; "
           "[variant long] failure.f.until = 7.5 s")
-    equal(lines(), [f"short 50.0 50.0 50.0 85.7 {BASELINE}", "long 50.0 50.0 50.0 64.3 short"],
+    equal(lines(), [f"short 50.0 50.0 50.0 90.0 {BASELINE}", "long 50.0 50.0 50.0 75.0 short"],
           "with unequal periods of failure, the same publications count")
 
 

@@ -25,7 +25,7 @@ FAILURES = {
 
 
 def counted_shares(rows: Callable, run_id: int, limits: list[float]) -> list[float]:
-    """Counts the deliveries to the nodes that were up at a publication, from the start of the failure to the end."""
+    """Counts the deliveries to the nodes that were up at a publication, in a stream of one window."""
     changes = rows("SELECT time_s, node, kind FROM event WHERE run = ? AND kind IN ('down', 'up') ORDER BY 1", run_id)
 
     def went_down(receiver: int, published: float, arrived: float) -> bool:
@@ -33,7 +33,7 @@ def counted_shares(rows: Callable, run_id: int, limits: list[float]) -> list[flo
         return any(node == receiver and kind == "down" and published < time <= arrived for time, node, kind in changes)
 
     expected, latencies = 0, []
-    for second in range(3, 10):
+    for second in range(10):
         states = {node: kind for time, node, kind in changes if time <= second}
         receivers = {node for node in range(1, 40) if states.get(node) != "down"}
         arrivals = rows("SELECT node, delivered_s FROM delivery WHERE run = ? AND published_s = ?", run_id, second)
@@ -66,7 +66,7 @@ def single_deliveries(what: str, failure: str) -> None:
 
 def outputs(*options: object) -> tuple:
     rows = run(scenario(MESH + FAMILIES + FAILURES["churn"] + "; [record] deliveries = no"), "-j", 1, *options)
-    histograms = rows("SELECT * FROM histogram WHERE name = 'latency_since' ORDER BY run, low")
+    histograms = rows("SELECT * FROM histogram WHERE name LIKE 'latency%' ORDER BY run, low")
     return histograms, text("compare", "out", "--details")
 
 

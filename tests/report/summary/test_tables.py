@@ -94,7 +94,7 @@ def means(metric):
 
 def churn_has_the_mean_of_all_runs():
     text = case("churn-headline-from-one-run", "--seed", 8)
-    assert abs(means(MAIN[0])[0] - 0.64) < 0.1 and "delivery_ratio_since" not in check_screen(text), text
+    assert abs(means(MAIN[0])[0] - 0.64) < 0.1 and "delivery_ratio_worst" not in check_screen(text), text
     assert (len(screen_tables(text)) == 2) == (means("delivery_ratio_stayed")[0] - means(MAIN[0])[0] >= 0.01), text
 
     banyan("report", "r")

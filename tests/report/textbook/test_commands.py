@@ -61,16 +61,16 @@ def equal_differences(runs, is_proven):
     need(bool(re.search(r"\[expect e\].* --replications", notes)) != is_proven, f"the notes are {notes!r}")
 
 
-case("tools/why-root", why_total, scenario(fail=ROOT), 1)
-case("tools/why-all", says, scenario(fail=ALL), "why", must="Nothing could be delivered from the first failure on")
+case("tools/why-root", why_total, scenario(fail=ROOT), 0.5)
+case("tools/why-all", says, scenario(fail=ALL), "why", must="No delivery was missed")
 case("tools/expect-root", call, expecting(fail=ROOT), "run", allowed=(3,))
 case("tools/expect-all", call, expecting(fail=ALL), "run", allowed=(3,))
 case("tools/expect-ring", call, expecting(shapes="ring", fail=INNER), "run")
 case("tools/expect-one-run", call,
      expecting("of = ring; against = tree; op = gt", shapes="tree ring", fail=INNER, runs=1), "run")
 case("tools/compare-json", compared)
-case("tools/why-inner", why_total, scenario(fail=INNER), 6 / 13)
-case("tools/why-some-runs", lambda: why_total(HALF, 1 - mean_of_half()))
+case("tools/why-inner", why_total, scenario(fail=INNER), 60 / 270)
+case("tools/why-some-runs", lambda: why_total(HALF, (1 - mean_of_half()) * 60 / 200))
 for shape, k in itertools.product(("tree", "ring"), (1, 2)):
     case(f"tools/worst-{shape}-{k}", worst, shape, k)
 if shutil.which("gnuplot"):

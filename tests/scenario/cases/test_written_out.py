@@ -21,8 +21,6 @@ SWEEPS = [{},
           {"workload.news.size": ["100 B", "2 kB"], "network.loss": ["0.01", "0.1"]},
           {"workload.news.size": ["100 B", "2 kB"], "network.jitter": ["1 ms", "9 ms"], "zip": ["yes"]},
           {"failure.storm.fraction": ["0.1", "0.4"]}]
-OF_WINDOW = "window_start_s", "delivery_ratio_since", "latency_since_p99_ms"
-FAILS_AT = {"split": 2, "crash": 4}
 
 
 def written_out(*layers):
@@ -47,10 +45,8 @@ def points_of(sweep):
 
 
 def differences(row, alone):
-    """A counter that only other rows have is 0 or empty.  Another row's earlier failure moves the window."""
+    """A counter that only other rows have is 0 or empty."""
     names = list(row)[list(row).index("replication"):]
-    if row.get("window_start_s") != alone.get("window_start_s"):
-        names = [name for name in names if name.partition("[")[0] not in OF_WINDOW]
     return {name: (row[name], alone.get(name)) for name in names
             if row[name] != alone.get(name, row[name] and "0")} | {name: "missing" for name in alone if name not in row}
 
@@ -67,9 +63,6 @@ def compare(designs, conditions, sweep):
     plan = list(itertools.product(designs, conditions, points_of(sweep)))
     what = f"{designs} in {conditions} with {list(sweep)}"
     equal([row["case"] for row in rows[::2]], [name for _, name, _ in plan], f"{what}: every variant has every case")
-    equal({float(row["window_start_s"]) for row in rows},
-          {min(FAILS_AT[name] for name in conditions if name in FAILS_AT)},
-          f"{what}: the first failure opens the window")
 
     wrong = []
     for i, (design, condition, point) in enumerate(plan):

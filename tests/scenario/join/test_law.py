@@ -15,9 +15,6 @@ from files import COMMON, CRASHES, MESH, TREE, runs, save
 ROOT = Path(HERE, "../../..").resolve()
 SEED = int(os.environ.get("SEED", 0))
 
-# The window begins at the first failure of any file.
-OF_WINDOW = re.compile(r"(delivery_ratio_since|latency_since_p99_ms|window_start_s)(\[|$)")
-
 
 def study(*words):
     """Returns the runs of each variant, the missed goals and the notes; None if the files are refused."""
@@ -27,7 +24,7 @@ def study(*words):
     missed = re.findall(r"([^\s/]+\.ini:\d+: \[expect [^]]*\])", done.stderr.partition("banyan: ")[2])
     verdicts = json.loads(Path("out/summary.json").read_text("utf-8")).get("expectations", [])
     assert bool(missed) == any(not goal["holds"] for goal in verdicts), done.stderr
-    own = [[row for row in rows if not OF_WINDOW.match(row[3])] for rows in runs("out").values()]
+    own = list(runs("out").values())
     return own, set(missed), done.stderr
 
 

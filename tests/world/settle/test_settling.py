@@ -75,7 +75,7 @@ def delivers(least, what, scenario, settings):
 
 # The oracle postpones everything by hand.  These metrics depend on the steps of the series, include a warm-up, or are
 # a time of the scenario.  Plumtree floods beforehand only while the nodes settle.
-WHOLE_RUN = ("connected_", "arrived", "failure_c_down_share", "window_start_s")
+WHOLE_RUN = ("connected_", "arrived", "failure_c_down_share")
 for settings in ("protocol.kind=plumtree protocol.first-flood=off overlay.detector=swim",
                  "overlay.kind=pastry protocol.kind=scribe",
                  "overlay.kind=cyclon network.loss=2% network.upload=1Mbit/s"):

@@ -1,0 +1,112 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Goals in the worst window, by hand."""
+import json
+import sqlite3
+from contextlib import closing
+from pathlib import Path
+
+from by_hand import scenario
+from lab import banyan, check, end, equal, says
+
+# Node 1 has 12 descendants, so 26 of the other 38 receivers are still reached while it is down.
+TREE = "[overlay] kind = kary-tree; arity = 3; nodes = 40; [protocol] kind = tree; [workload w] publications = 1000; "
+CRASH = TREE + "[failure c] kind = crash; nodes = 1; at = 990 s; "
+CUT_OFF = round(26 / 38, 9)
+
+# In a chain of three, one publication of 1,000 takes 500 and 510 ms instead of 10 and 20.
+PAUSE = "[workload w] publications = 1000; [failure p] kind = pause; nodes = 1; at = 20 s; until = 20500 ms; "
+
+
+def study(keys, *goals):
+    file = Path(scenario(keys))
+    for number, goal in enumerate(goals):
+        metric, op, value, *where = goal.split("; ")
+        file.write_text(file.read_text() + f"[expect g{number}]\nmetric = {metric}\nop = {op}\nvalue = {value}\n" +
+                        "".join(f"where = {point}\n" for point in where))
+    return file
+
+
+def found(keys, *goals):
+    done = banyan("run", study(keys, *goals), "-o", "out", "-j", 1, "--format", "json")
+    return json.loads(done.stdout)["expectations"]
+
+
+def verdicts(keys, *goals):
+    return [(one["holds"], one["observed"] and round(one["observed"], 9)) for one in found(keys, *goals)]
+
+
+def ratios():
+    missed = (False, CUT_OFF)
+    whole = round((990 * 39 + 10 * 26) / (990 * 39 + 10 * 38), 9)
+    equal(verdicts(CRASH, "delivery_ratio; ge; 95 %", "delivery_ratio; within; 95 % .. 100 %", "delivery_ratio; ge; 60 %"),
+          [missed, missed, (True, CUT_OFF)], "a minimum must hold in the worst window, whose value it quotes")
+    equal(verdicts(CRASH, "delivery_ratio; within; 95 % .. 99.9 %", "delivery_ratio; le; 99.9 %"), [(True, whole)] * 2,
+          "other expectations describe the whole stream")
+    equal(verdicts(CRASH + "[scenario] worst-window = unlimited", "delivery_ratio; ge; 95 %"), [(True, whole)],
+          "so do all with an unlimited window")
+    equal(verdicts(CRASH + "[nodes low] members = 4..12", "delivery_ratio[nodes.low]; ge; 95 %",
+                   "delivery_ratio[workload.w]; ge; 95 %"), [(False, round(6 / 9, 9)), missed],
+          "sets and workloads have windows")
+    equal(verdicts(CRASH, "quorum(80 %); ge; 95 %", "quorum(60 %); ge; 95 %"), [(False, 0), (True, 1)], "so have quorums")
+
+    Path("late.csv").write_text("time,node,event\n0,a,up\n990,a,down\n2000,a,up\n")
+    equal(verdicts(TREE + "[failure t] kind = churn; trace = late.csv; nodes = 1", "delivery_ratio; ge; 95 %"), [missed],
+          "a trace can have the event")
+
+
+def times():
+    equal(verdicts(PAUSE, "latency_p99_ms; le; 100 ms", "latency_p99_ms; le; 510 ms", "latency_p99_ms; within; 0 ms .. 100 ms",
+                   "latency_p90_ms; le; 20 ms", "percentile(95 %); le; 100 ms"),
+          [(False, 510), (True, 510), (False, 510), (True, 20), (False, 500)], "percentiles of the slowest window")
+    equal(verdicts(PAUSE, "latency_mean_ms; le; 50 ms", "within(100 ms); ge; 95 %", "within(100 ms); ge; 90 %"),
+          [(False, 64), (False, 0.9), (True, 0.9)], "its mean, and its share in time")
+
+    # The window with the misses has no slow delivery, and another one is the slowest.
+    lossy = CRASH + "[failure p] kind = pause; nodes = 39; at = 20 s; until = 20100 ms; "
+    equal([holds for holds, _ in verdicts(lossy, "latency_p99_ms; le; 1 s", "latency_p50_ms; le; 1 s",
+                                          "within(1 s); ge; 90 %", "latency_worst_p99_ms; le; 1 s")],
+          [False, True, False, False], "the window with most misses counts them")
+
+
+def cases():
+    mean = "latency_mean_ms; le; 1 s"
+    early = CRASH + "at = 0 s; "
+    equal([one["holds"] for one in found(early, mean) + found(CRASH, mean)], [False, False],
+          "a mean of under 90 % of the deliveries misses its goal, in the stream or in a window")
+    equal([one["holds"] for one in found(early, mean, "delivery_ratio; ge; 60 %") +
+           found(CRASH, mean, "delivery_ratio; ge; 60 %")], [True] * 4, "unless a goal on the ratio covers them")
+    equal(found(CRASH + "[sweep] failure.c.nodes = 1, 2", mean, "delivery_ratio; ge; 60 %; failure.c.nodes=1")[0]["holds"],
+          False, "which counts only in its own rows")
+    equal(found(CRASH, "quorum_time(80 %); le; 1 s")[0]["holds"], False, "the time to a quorum needs its cases too")
+
+
+def no_receiver():
+    gone = CRASH + "nodes = 1..39; "
+    goals = "delivery_ratio; ge; 95 %", "latency_p99_ms; le; 1 s", "latency_mean_ms; le; 1 s"
+    equal(verdicts(gone, *goals), [(False, None)] * 3, "a crash of all receivers meets no goal")
+    equal([holds for holds, _ in verdicts(gone + "recover-after = 5 s", *goals)], [True] * 3, "unless they return")
+    slow = "at = 995 s; recover-after = 500 s; [scenario] drain = 1 s; [failure s] kind = slow; nodes = 3; factor = 2"
+    equal(found(gone + slow, goals[0])[0]["holds"], True, "also after the run, and beside a failure that lasts")
+    equal(found(gone, "delivery_ratio; eq; 1")[0]["holds"], False, "a goal of exactly 100 % is one too")
+    says(0, "no receiver", "`tune` does not prefer it", "tune",
+         study(CRASH + "[sweep] failure.c.nodes = 39, 1..39", goals[0]), "-o", "tuned", "-j", 1)
+    equal(verdicts(gone + "[workload v] kind = publish; publications = 5", "delivery_ratio[workload.v]; ge; 95 %"),
+          [(True, 1)], "a workload that ends before the failure meets its goal")
+
+
+def earlier_results():
+    found(CRASH + "nodes = 39", "delivery_ratio; ge; 95 %", "hops_max; le; 9")
+    with closing(sqlite3.connect("out/results.db")) as db, db:
+        db.execute("UPDATE meta SET value = '2.1.0' WHERE key = 'version'")
+
+    done = banyan("compare", "out")
+    check(done.returncode == 0 and "run --update" in " ".join((done.stdout + done.stderr).split()),
+          "runs of 2.1.0 cannot prove a goal that needs a window", done.stdout + done.stderr)
+
+
+ratios()
+times()
+cases()
+no_receiver()
+earlier_results()
+end()
