@@ -4,7 +4,7 @@ import re
 import sqlite3
 from statistics import mean
 
-from lab import ask, check, end, equal, run, says, text, write
+from lab import ask, check, end, equal, run, text, write
 
 TREE = write("s.ini", """[scenario]
 replications = 6
@@ -52,10 +52,6 @@ for remedy in remedies:
     check(abs(remedy["missed_share"] - after) + abs(remedy["unchanged_share"] - before) < 1e-9,
           f"{label}: JSON", remedy)
     check(abs(printed(screen, label) - after) < 0.00051, f"{label}: the screen", (after, screen))
-
-check("from 2 s on" in " ".join(screen.split()), "the title has the time of the failure", screen)
-says(0, "from 1 s on", "or the earliest that can be drawn", "why", TREE, "-j1",
-     "--set=failure.c.at=uniform(1 s, 3 s)")
 
 many = TREE, "-j1", "--set=scenario.replications=400", "--set=failure.c.count=6"
 early, whole = (ask("why", *many, *more)["mechanisms"][0] for more in ((), ("--force",)))

@@ -117,12 +117,26 @@ def like(then, now):
     return now
 
 
+def of_whole_stream(answer):
+    """1.9.0 gave the shares of its remedies from the first failure on.  All runs expect equally many deliveries."""
+    for column in answer["mechanisms"]:
+        whole, since = sum(column["shares"].values()), sum(column.pop("shares_failure").values())
+        for remedy in column["remedies"]:
+            for share in "missed_share", "unchanged_share":
+                remedy[share] *= whole / since
+    return answer
+
+
+def rounded(answer):
+    return json.loads(json.dumps(answer), parse_float=lambda number: round(float(number), 12))
+
+
 def test_why_of_a_release():
     """why.json is the answer of the release itself, with the numbers of its remedies."""
     for name in "repair", "repair-3":
-        then = json.loads((RELEASED / "1.9.0" / name / "why.json").read_text())
+        then = of_whole_stream(json.loads((RELEASED / "1.9.0" / name / "why.json").read_text()))
         now = ask("why", unpack("1.9.0", name), "-j1")
-        equal(like(then, now), then, f"why repeats {name} of 1.9.0 with its own values")
+        equal(rounded(like(then, now)), rounded(then), f"why repeats {name} of 1.9.0 with its own values")
 
 
 def test_redefined_metrics():

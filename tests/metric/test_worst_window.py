@@ -103,9 +103,10 @@ def by_hand():
 
 def weights_at_a_tie():
     for weights in "7 1 1 1", "0.7 0.1 0.1 0.1", "0.07 0.01 0.01 0.01":
-        Path("stakes.txt").write_text(weights.replace(" ", "\n") + "\n")
+        Path("stakes.csv").write_text("weight\n" + weights.replace(" ", "\n") + "\n")
         expect(f"the stakes {weights} reach a quorum of exactly their share", "[scenario] answer = quorum(80 %); "
-               "[overlay] nodes = 4; weights = file(stakes.txt); [failure f] kind = crash; nodes = 2", **{"quorum(80 %)": 1})
+               "[overlay] nodes = 4; weights = stakes.csv; [failure f] kind = crash; nodes = 2",
+               **{"quorum(80 %)": 1})
 
 
 def threads():
@@ -144,11 +145,14 @@ def events():
 
 def notes():
     def note(keys):
-        return banyan("check", scenario(TREE + CRASH + keys)).stderr
+        done = banyan("check", scenario(TREE + CRASH + keys))
+        return " ".join((done.stdout + done.stderr).split())
 
-    check("worst-window" in note("at = 101 s") and not note("at = 100 s"), "a stream that ends within a window has a note")
+    check("worst-window" in note("at = 101 s") and "worst-window" not in note("at = 100 s"),
+          "a stream that ends within a window has a note")
     slow = "at = 50 s; [workload w] interval = "
-    check("worst-window = 15 s" in note(slow + "3 s") and not note(slow + "2 s"), "so has a window with few publications")
+    check("worst-window = 15 s" in note(slow + "3 s") and "worst-window" not in note(slow + "2 s"),
+          "so has a window with few publications")
 
     file = Path(scenario(TREE + CRASH + "at = 20 s; [scenario] worst-window = 30 s"))
     file.write_text(file.read_text().replace("publications = 110\n", ""))
@@ -186,7 +190,8 @@ def healing():
     study = TREE + CRASH + "at = 50 s; [scenario] worst-window = 2 s; [workload w] interval = 400 ms; " \
         "publications = 250; [variant plain]; [variant other] protocol.repair = "
     for repair, is_named in ("grandparent", True), ("none", False):
-        answer = text("compare", scenario(study + repair), "-o", "out", "--fresh", "-j", 1)
+        run(scenario(study + repair), "-j", 1)
+        answer = text("compare", "out")
         equal("At the end" in answer, is_named, f"with repair = {repair}, the answer says whether the end differs")
 
 

@@ -107,7 +107,7 @@ def lower_bounds():
           said(f"{gap}; op = le; value = 5000"))
     shows("nor does it in tune", r" >\d+ .*\[expect gap\] is met, but not proven.*lower bound",
           said(f"{gap}; op = le; value = 5000", "--minimize", "messages", command="tune"))
-    shows("or in choose", r"\[expect gap\] is met, but not proven.*lower bound",
+    shows("or in choose", r'"mesh-pull" is cheaper, but not proven.*lower bound',
           said(f"{gap}; op = le; value = 5000; [expect most]; metric = delivery_ratio_stayed; op = ge; value = 50 %",
                command="choose"))
     shows("no delivery ratio can exceed 100 %", r">\d.* 1 of 1",
@@ -123,7 +123,7 @@ def rounding():
 
     _, screen = said(f"replications-max = 3; {crash}; [expect e]; metric = delivery_ratio; op = ge; value = 99.9 %",
                      command="tune")
-    check(" 94.9 " in screen, "nor does tune round 37 of 39, from the failure on", screen)
+    check(" 99.5 " in screen, "nor does tune", screen)
 
 
 def incomplete_pairs():

@@ -4,7 +4,7 @@
 
 /* 60 publications to 50 nodes; half of the links are cut until a given time. */
 static const char links_cut[] =
-    "[scenario]\nseed = 3\nreplications = 1\ndrain = 1 s\n%s\n"
+    "[scenario]\nseed = 3\nreplications = 1\ndrain = 1 s\nworst-window = unlimited\n%s\n"
     "[network]\nlatency = 10 ms\n[overlay]\nkind = star\nnodes = 51\n[protocol]\nkind = flood\n"
     "[workload news]\nkind = publish\npublications = 60\ninterval = 1 s\nstart = 500 ms\n"
     "[failure away]\nkind = link-cut\nfraction = 50 %%\nat = 0 s\nuntil = %s\n";

@@ -127,17 +127,13 @@ def causes():
 
 
 def words():
-    says(0, "from 2 s on", "the title has the time of the first failure", "why", save(case("idle-cut")))
     s = changed(case("random-mesh"), {"scenario.replications": 1, "protocol.kind": "tree",
                                       "workload.news.publications": 14})
     s["failure outage"] = {"kind": "crash", "fraction": "30 %", "at": "10.25 s"}
     screen = screen_of("why", save(s))
-    equal(screen.count("10.25 s"), 3, "set-up, title and example have the written time")
-    check("from 10.25 s on" in screen, "the title says from when it counts", screen)
+    equal(screen.count("10.25 s"), 2, "set-up and example have the written time")
     screen_of("why", save(s), "--publication", 12, "-o", "one")
     check("publication 12" in Path("one/why.svg").read_text(encoding="utf-8"), "the figure names its selection")
-    screen = screen_of("why", save({**s, "variant a": {}, "variant b": {"failure.outage.at": "5 s"}}))
-    check("from 5 s on" in screen, "all columns begin with the earliest failure", screen)
 
     screen = screen_of("why", save(case("labels")))
     check('"Slow server"' in screen and not re.search('"[ab]"', screen), "variants have their labels", screen)

@@ -145,7 +145,7 @@ static void the_other_columns_stand_at_one_point(void)
         { THREE(AT, ALL HOPS(1), ALL HOPS(2), ALL HOPS(9)) UP_TO_5, "nodes = 2" },
         { THREE(AT, ALL HOPS(9), ALL HOPS(2), ALL HOPS(1)) UP_TO_5, "nodes = 2" },
         { THREE(AT, ALL HOPS(1), ALL HOPS(9), ALL HOPS(9)) UP_TO_5, "nodes = 1" },
-        { THREE(AT, ALL WORST(1), STOPS_AT(60, 1) WORST(2), ALL WORST(9)) GOAL(latency_max_ms, le, 5), "nodes = 2" },
+        { THREE(AT, ALL WORST(1), STOPS_AT(60, 1) WORST(2), ALL WORST(9)) GOAL(latency_max_ms, le, 5), "nodes = 1" },
         { GOSSIP THREE(FANOUT, ALL HOPS(2), ALL HOPS(1), ALL HOPS(3)) UP_TO_5, "fanout = 2" },
         { GOSSIP THREE(FANOUT, STOPS_AT(60, 1), ALL, ALL), "fanout = 2" },
         { GOSSIP THREE(FANOUT, STOPS_AT(60, 1) HOPS(1), STOPS_AT(70, 1) HOPS(1), STOPS_AT(50, 1) HOPS(1)) UP_TO_5,

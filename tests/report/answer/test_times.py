@@ -18,12 +18,13 @@ FAMILIES = (f"[network] latency = uniform(10 ms, 100 ms); [overlay] kind = rando
             "[variant repaired] protocol.kind = tree; protocol.repair = neighbor; protocol.recover = yes; "
             "[variant flood]; [variant pull] protocol.kind = mesh-pull; ")
 FAILURES = {
-    "no failure": ("", range(10)),
-    "runs of unequal size": ("[failure f] kind = crash; probability = 30 %; at = 0 s", range(10)),
-    "a crash in mid-stream": ("[failure f] kind = crash; fraction = 20 %; at = 2.5 s", range(3, 10)),
-    "a partition and a deadline": ("[failure f] kind = partition; nodes = 1..5; at = 2.5 s; until = 5.5 s; "
-                                   "[scenario] deadline = 450 ms", range(3, 10)),
+    "no failure": "",
+    "runs of unequal size": "[failure f] kind = crash; probability = 30 %; at = 0 s",
+    "a crash in mid-stream": "[failure f] kind = crash; fraction = 20 %; at = 2.5 s",
+    "a partition and a deadline": "[failure f] kind = partition; nodes = 1..5; at = 2.5 s; until = 5.5 s; "
+                                  "[scenario] deadline = 450 ms",
 }
+SECONDS = range(10)     # of the publications, which fill one window
 CALLS = Path(HERE, "studies/call-or-queue.ini").read_text(encoding="utf-8").partition("[variant")[0] + """
 [rpc orders]\nserver = office\nservice-time = exponential(20 ms)
 [rpc-client caller]\nprocesses = shop\nrpc = orders\ncalls = 300\nloop = open\narrivals = 5 /s\ndeadline = 1 s
@@ -47,9 +48,9 @@ def check_times(what, runs_of):
                   f"{what}: {row['variant']} reaches {percent} % after {wanted:.1f} ms", got)
 
 
-def latencies(rows, run_id, seconds, deadline):
+def latencies(rows, run_id, deadline):
     times = []
-    for second in seconds:
+    for second in SECONDS:
         down = {node for node, in rows("SELECT node FROM event WHERE run = ? AND kind = 'down' AND time_s <= ?",
                                        run_id, second)}
         arrivals = dict(rows("SELECT node, delivered_s FROM delivery WHERE run = ? AND published_s = ?",
@@ -58,10 +59,10 @@ def latencies(rows, run_id, seconds, deadline):
     return [time if time <= deadline else math.inf for time in times]
 
 
-def deliveries(what, failure, seconds):
+def deliveries(what, failure):
     rows = run(scenario(FAMILIES + failure), "-j", 1)
     deadline = 450 if "deadline" in failure else math.inf
-    check_times(what, lambda variant: [latencies(rows, run_id, seconds, deadline)
+    check_times(what, lambda variant: [latencies(rows, run_id, deadline)
                                        for run_id, in rows("SELECT id FROM run WHERE variant = ?", variant)])
 
 
@@ -86,7 +87,7 @@ def calls():
 
 
 def without_histogram():
-    run(scenario(FAMILIES + FAILURES["a crash in mid-stream"][0]), "-j", 1)
+    run(scenario(FAMILIES + FAILURES["a crash in mid-stream"]), "-j", 1)
     with contextlib.closing(sqlite3.connect("out/results.db")) as db, db:
         db.execute("DELETE FROM histogram WHERE name LIKE 'latency%'")
 
@@ -97,7 +98,7 @@ def without_histogram():
 
 
 for name, study in FAILURES.items():
-    deliveries(name, *study)
+    deliveries(name, study)
 calls()
 without_histogram()
 end()

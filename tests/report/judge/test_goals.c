@@ -123,7 +123,7 @@ static const struct {
       COVERS(0.5) "row b;" COVERS(0.5), false, "50 % arrive" },
     { GOAL(latency_mean_ms[workload.w], le, 9), "row b; latency_p100_ms: 1;" COVERS(1), false,
       "runs have latency_mean_ms" },
-    { GOAL(latency_p99_ms, le, 9), "row b; latency_p99_ms: 5; delivery_ratio: 0.98", true, "only 98 %" },
+    { GOAL(latency_p99_ms, le, 9), "row b; latency_p99_ms: 5; delivery_ratio: 0.98", false, "98 % arrive" },
 
     /* The whole interval must meet any inequality.  This one is 20 ± 4.303 × 10 / √3. */
     { GOAL(messages, le, 44), WIDE, true, "is 0 to 44.84" },

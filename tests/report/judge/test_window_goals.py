@@ -95,7 +95,7 @@ def no_receiver():
 
 
 def earlier_results():
-    found(CRASH + "nodes = 39", "delivery_ratio; ge; 95 %", "hops_max; le; 9")
+    found(CRASH + "nodes = 39; [variant a]; [variant b]", "delivery_ratio; ge; 95 %", "hops_max; le; 9")
     with closing(sqlite3.connect("out/results.db")) as db, db:
         db.execute("UPDATE meta SET value = '2.1.0' WHERE key = 'version'")
 

@@ -4,7 +4,8 @@ from by_hand import scenario
 from document_reader import markdown_notes, markdown_tables
 from lab import banyan, check, end, equal
 
-CRASH = "[scenario] replications = 3; [nodes far] members = 2..2; [failure f] kind = crash; at = 3.5 s; "
+CRASH = ("[scenario] replications = 3; worst-window = 5 s; [nodes far] members = 2..2; "
+         "[failure f] kind = crash; at = 3.5 s; ")
 
 
 def shown(victims, *options):
@@ -16,7 +17,7 @@ def first_cells(done):
 
 
 def all_nodes_crash():
-    equal(first_cells(shown("fraction = 100 %"))[0], "no receiver", "the ratio from the failure on has no value")
+    equal(first_cells(shown("fraction = 100 %"))[0], "100.0*", "the ratio of the worst window is marked")
 
     done = shown("fraction = 100 %", "--metric", "delivery_ratio,delivery_ratio[workload.w],delivery_ratio_all")
     equal(first_cells(done), ["100.0*", "100.0*", "40.0"], "only the ratio of all members covers all publications")

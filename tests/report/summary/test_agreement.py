@@ -116,9 +116,9 @@ def is_equal_in_all_rows(name, rows):
 
 
 def check_in_time(table, rows):
-    """A share has the marks of the delivery ratio, and exceeds it at most by its rounding."""
+    """A share has the marks of the delivery ratio, and exceeds it at most by its rounding.  The stream is one window."""
     for line, row in zip(table.rows, rows, strict=True):
-        ratio = next(iter(row.cells.values())) + row.marks
+        ratio = row.cells["delivery_ratio"] + row.marks
         for share in filter(None, line[2:-1]):
             assert re.sub(r"[\d.]", "", share) == re.sub(r"[\d.]", "", ratio), (line, row)
             assert not is_numeric(share) or float(share.strip(">*#!")) <= float(ratio.strip(">*#!")) + 0.05, (line, row)

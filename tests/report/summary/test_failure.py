@@ -75,7 +75,7 @@ def one_study() -> None:
 
     page = report()
     check(f"{100 - missed['mesh']:.1f}" in page and
-          f">{missed['mesh']:.0f}" in Path("out/plots/why.svg").read_text(), "so has the report", page)
+          f">{missed['mesh']:.1f}" in Path("out/plots/why.svg").read_text(), "so has the report", page)
     has(text("compare", "out", "--details"), rf" \+{ratios['mesh'][0] - ratios['tree'][0]:.1f} \+",
         "compare subtracts the headlines")
 
@@ -127,11 +127,11 @@ def marks() -> None:
              "nodes = 10\nat = 4.5 s\n[variant leaf]\noverlay.kind = chain\n"
              "[variant relay]\noverlay.kind = chain\nfailure.f.nodes = 4\n")
     shown = text("run", write("s.ini", chain), "-o", "out", "--fresh", "-j", 1)
-    has(shown, r" leaf 100\.0 exact 9\.00 undefined .* relay 33\.3 exact 3\.00\* ",
+    has(shown, r" leaf 95\.0 exact \S+ \S+ 9\.00 undefined .* relay 32\.0 exact \S+ \S+ 10\.0\* ",
         "the misses of the crashed node itself earn no mark")
 
     has(text("compare", "out", "--against", "relay", "--metric", "delivery_ratio_worst,latency_worst_p99_ms"),
-        r" 33\.3 100\.0 \+66\.7 .* 3\.00\* 9\.00 [^+]",
+        r" 32\.0 95\.0 \+63\.0 .* 10\.0\* 9\.00 [^+]",
         "compare begins with the means of the baseline, and does not subtract a marked one")
     text("plot", "out")
     with open("out/plots/data/summary.tsv", newline="") as file:

@@ -86,11 +86,12 @@ def spared_rows() -> None:
 
 
 def deadlines() -> None:
-    study(CRASH + "[variant tight] scenario.deadline = 10 ms; [variant none]; [variant slow] network.latency = 12 ms")
+    down = CRASH + "at = 0 s; "
+    study(down + "[variant tight] scenario.deadline = 10 ms; [variant none]; [variant slow] network.latency = 12 ms")
     equal(lines(), [f"tight 33.3 - - - - {BASELINE}", "none 33.3 33.3 33.3 66.7 66.7 neither",
                     "slow 0.0 33.3 33.3 33.3 66.7 tight"], "a pair is compared up to its shorter deadline")
 
-    study(CRASH + "[network] latency = 10.01 ms; [variant tight] scenario.deadline = 20 ms; [variant none]")
+    study(down + "[network] latency = 10.01 ms; [variant tight] scenario.deadline = 20 ms; [variant none]")
     equal(verdicts(), ["neither"], "a delivery just after the rival's deadline gives no lead")
 
     study(CRASH + "[network] latency = 11 ms; [scenario] deadline = 23 ms; " + CHAIN_AND_STAR)

@@ -177,14 +177,14 @@ def there_is_one_number_of_replications():
 
 
 def phases_follow_the_scenario():
-    """While node 4 of the chain is down, 3 of the other 9 receivers have a path.  If it is down for only 6 of the
-    last 14 publications, 98 of their 134 deliveries remain.
+    """While node 4 of the chain is down, 3 of the other 9 receivers have a path.  So 102 of 186 deliveries remain.
+    If it is down for only 6 publications, the worst 10 have a ratio of 60 %, and 158 of 194 deliveries remain.
     The interruption is two thirds of 14 s, or of 6 s."""
     crash = CHAIN + "[failure f]\nkind = crash\nnodes = 4\nat = 6 s\n"
-    assert figures(text := written(crash)).startswith("33.3 exact 3.00* >9.33 "), text
+    assert figures(text := written(crash)).startswith("33.3 exact 54.8 10.0* >9.33 "), text
     text = written(crash + "recover-after = 6 s")
-    assert figures(text).startswith("73.1 exact 33.3 10.0* 4.00 "), text
-    assert "first failure" not in written(crash.replace("at = 6 s", "at = 0.5 s"))
+    assert figures(text).startswith("60.0 exact 81.4 ") and " 10.0* 4.00 " in figures(text), text
+    assert "worst 10 s" not in written(crash.replace("at = 6 s", "at = 0 s"))
 
 
 def sites_have_their_traffic():

@@ -10,7 +10,7 @@ import statistics
 from document_reader import terminal_rows
 from lab import end
 from textbook import (ALL, HALF, HEADLINE, INNER, ROOT, call, case, data, expecting, folder, hops, links,
-                      mean_of_half, need, same, says, scenario)
+                      missed_of_half, need, same, says, scenario)
 
 
 def compared():
@@ -70,7 +70,7 @@ case("tools/expect-one-run", call,
      expecting("of = ring; against = tree; op = gt", shapes="tree ring", fail=INNER, runs=1), "run")
 case("tools/compare-json", compared)
 case("tools/why-inner", why_total, scenario(fail=INNER), 60 / 270)
-case("tools/why-some-runs", lambda: why_total(HALF, (1 - mean_of_half()) * 60 / 200))
+case("tools/why-some-runs", lambda: why_total(HALF, missed_of_half()))
 for shape, k in itertools.product(("tree", "ring"), (1, 2)):
     case(f"tools/worst-{shape}-{k}", worst, shape, k)
 if shutil.which("gnuplot"):

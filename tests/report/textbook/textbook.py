@@ -8,6 +8,7 @@ import itertools
 import json
 import pathlib
 import re
+import statistics
 import subprocess
 import tempfile
 
@@ -130,13 +131,24 @@ ALL, BACK = "crash; fraction = 100 %; at = 9.5 s", "; recover-after = 5 s"
 HALF = scenario(fail="crash; fraction = 50 %; at = 9.5 s; spare = none", runs=10)  # it may hit the source
 
 
-def mean_of_half():
+def runs_of_half():
     data(HALF, "run")
     with open(folder(HALF) / "results/case/runs.csv") as file:
         rows = list(csv.DictReader(file))
     need(0 < sum(float(row["publications"]) == 20 for row in rows) < 10,
          "the case needs runs with and without a source")
-    return sum((float(row["deliveries"]) - 140) / 60 for row in rows) / len(rows)  # 8 crash, and 6 receivers remain
+    return rows
+
+
+def mean_of_half():
+    """8 nodes crash, and 6 receivers remain."""
+    return statistics.fmean((float(row["deliveries"]) - 140) / 60 for row in runs_of_half())
+
+
+def missed_of_half():
+    """If the source is one of the 8, then 7 receivers remain."""
+    return statistics.fmean(1 - float(row["deliveries"]) / (200 if float(row["publications"]) == 20 else 210)
+                            for row in runs_of_half())
 
 
 def expecting(condition="op = ge; value = 99 %", **keys):

@@ -228,7 +228,7 @@ static void a_join_counts_if_a_publication_is_due_during_it(void)
         { JOIN(3.5) "session = 500 ms", "first_delivery_share", NAN },
         { JOIN(3.5) "session = 501 ms", "first_delivery_share", 0 },
         { JOIN(3.5) "[scenario];warmup = 4 s", "first_delivery_share", NAN },
-        { JOIN(3.5) CRASH(f, 0, 4), "first_delivery_share", NAN },
+        { JOIN(3.5) CRASH(f, 0, 4), "first_delivery_share", 0 },
         { JOIN(0) "session = 4.5 s;" CUT(4) "[scenario];deadline = 500 ms", "delivery_ratio_stayed", 1 },
         { JOIN(0) "session = 4.501 s;" CUT(4) "[scenario];deadline = 500 ms", "delivery_ratio_stayed", 0.8 },
     };
