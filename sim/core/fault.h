@@ -18,6 +18,9 @@ Faults *faults_of_command(const char *command);
 Faults *faults_of_stored(const char *file);
 bool faults_are_of_stored(const Faults *faults);
 
+/* Like faults_add(), for a message of several lines (char *).  All but the first are indented. */
+void faults_add_lines(Faults *faults, int line, const char *section, const char *key, const GPtrArray *lines);
+
 /* Returns fault number `i`, in the order of the lines; `i` must be below faults_count(). */
 const Fault *faults_at(const Faults *faults, unsigned i);
 

@@ -147,7 +147,8 @@ unsigned faults_reports(const Faults *faults)
     return faults->reports;
 }
 
-static void add(Faults *faults, int line, const char *section, const char *key, const char *what)
+/* `more` has further lines, which error_text() has cleaned. */
+static void add_with(Faults *faults, int line, const char *section, const char *key, const char *what, const char *more)
 {
     g_autoptr(GString) text = g_string_new(NULL);
     faults->reports++;
@@ -163,7 +164,8 @@ static void add(Faults *faults, int line, const char *section, const char *key, 
     if (named.key) g_string_append_printf(text, "%s: ", named.key);
     g_autofree char *head = g_strdup_printf("%s%.*s", text->str + place, (int)strcspn(what, ";"), what);
     g_string_append(text, what);
-    g_autofree char *shown = error_text(text->str);
+    g_autofree char *first = error_text(text->str);
+    g_autofree char *shown = g_strconcat(first, more, NULL);
     if (g_hash_table_contains(faults->texts, shown)) return;
     g_autofree char *problem = error_text(head);
     Fault fault = { line, copy(faults->strings, section), copy(faults->strings, key), copy(faults->strings, problem),
@@ -172,6 +174,21 @@ static void add(Faults *faults, int line, const char *section, const char *key, 
     guint at = faults->list->len;
     while (at && g_array_index(faults->list, Fault, at - 1).line > line) at--;
     g_array_insert_val(faults->list, at, fault);
+}
+
+static void add(Faults *faults, int line, const char *section, const char *key, const char *what)
+{
+    add_with(faults, line, section, key, what, "");
+}
+
+void faults_add_lines(Faults *faults, int line, const char *section, const char *key, const GPtrArray *lines)
+{
+    g_autoptr(GString) more = g_string_new("");
+    for (guint i = 1; i < lines->len; i++) {
+        g_autofree char *shown = error_text(lines->pdata[i]);
+        g_string_append_printf(more, "\n  %s", shown);
+    }
+    add_with(faults, line, section, key, lines->pdata[0], more->str);
 }
 
 void faults_add(Faults *faults, int line, const char *section, const char *key, const char *format, ...)

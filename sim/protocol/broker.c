@@ -11,12 +11,13 @@ typedef BrokerConfig Config; /* the name that FIELD() expects */
 
 static const Param params[] = {
     { "brokers", PARAM_MEMBERS, FIELD(brokers), "1", 0, 0,
-      "the brokers: a count or nodes(SET); a count is spread evenly over the sites, and takes sources last; they form "
-      "the set `brokers`, and the other nodes the set `clients`",
+      "the brokers: a count or nodes(SET); a count takes the lowest numbers that are no source, spread evenly over "
+      "the sites; they form the set `brokers`, and the other nodes the set `clients`",
       NULL },
     { "retain", PARAM_DURATION, FIELD(retain), "off", 1, 9e18,
-      "time for which brokers and sources keep a publication; a client then fetches what it has missed, and a source "
-      "resends what its broker has not confirmed; off: nothing is resent",
+      "time for which brokers and sources keep a publication; a client then fetches what it has missed, also after "
+      "its restart, and a source resends what its broker has not confirmed; off: nothing is fetched, and a group's "
+      "publications go only to brokers that serve a member",
       NULL },
     { "heartbeat", PARAM_DURATION, FIELD(tree.heartbeat), DEFAULT_HEARTBEAT, 1, 9e18,
       "time between heartbeats, which a broker exchanges with its clients and the other brokers", NULL },
@@ -60,10 +61,13 @@ const Protocol protocol_broker = {
                    "needs no overlay",
         .source = "baseline; a full mesh of brokers, as in a NATS cluster",
         .omits = "storage on disk, unless a failure has keep-state; a quorum among the brokers; subscription messages: "
-                 "a broker knows the groups of its clients",
-        .note = "a client stays with its new broker when the former one returns.  A broker drops a client that is "
-                "silent for `timeout`.  Heartbeats confirm publications, and requests follow the rules of `tree` with "
-                "recover = yes.  The section [broker] is not this protocol, but a broker of AMQP",
+                 "brokers tell each other their clients, and know the groups of these; cutting off a slow client, as "
+                 "NATS does; a limit on unacknowledged publications; without `retain`, a source's buffer while it "
+                 "reconnects; a limit on the attempts to reconnect",
+        .note = "the timers are those of a tuned NATS, whose clients by default ping every 2 min, and take a random "
+                "server.  A client stays with its new broker when the former one returns.  A broker drops a client "
+                "that is silent for `timeout`.  Heartbeats confirm publications, and requests follow the rules of "
+                "`tree` with recover = yes.  The section [broker] is not this protocol, but a broker of AMQP",
         .params = params, .config_size = sizeof(Config), .check = check,
     },
     .state_size = sizeof(BrokerState), .shared_size = sizeof(BrokerShared), .fixed_overlay = true, .detects = true,
@@ -99,8 +103,8 @@ MESSAGE_KINDS(protocol_broker, { TREE_DOWN, "publication" }, { TREE_AFTER_GAP, "
               { TREE_RECOVERED, "recovered" }, { TREE_ASK | ABOUT_PUBLICATIONS, "request" },
               { TREE_ASK_REST | ABOUT_PUBLICATIONS, "request-rest" }, { TREE_HEARTBEAT, "heartbeat" },
               { TREE_ALIVE, "alive" }, { TREE_ATTACH, "attach" }, { TREE_ACCEPT, "accept" }, { TREE_LEAVE, "leave" },
-              { TREE_GONE, "gone" })
+              { TREE_GONE, "gone" }, { BROKER_CLIENTS, "clients" })
 
 KIND_TRAITS(protocol_broker, { TRAIT_ASSUMES_ALL_LINKED, NULL }, { TRAIT_OWN_LINKS, NULL },
             { TRAIT_STARTS_FORMED, NULL }, { TRAIT_LEARNS_NOTHING, NULL }, { TRAIT_RELAYS_ON_PATHS, NULL },
-            { TRAIT_CATCHES_UP, "retain is set" })
+            { TRAIT_REAL_ONE_CONNECTS, NULL }, { TRAIT_CATCHES_UP, "retain is set" })

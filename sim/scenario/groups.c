@@ -4,6 +4,7 @@
 #include "core/phrase.h"
 #include "scenario/effect/effects.h"
 #include "scenario/make.h"
+#include "scenario/sets/tiers.h"
 #include "workload/publish.h"
 
 const Group *scenario_group(const Scenario *scenario, const char *name)
@@ -118,5 +119,7 @@ const char *relays_phrase(const Scenario *scenario, const Part *protocol)
         return "nodes relay on the paths to all members, subscribed or not";
     if (overlay == GROUP_PRUNED || follows_members)
         return "only nodes on the paths to members relay";
+    if (scenario_core(scenario))
+        return "core nodes outside the group relay too";
     return kind_phrase(protocol->variant) ? "all nodes relay, also those outside the group" : NULL;
 }

@@ -58,9 +58,7 @@ static const Case warnings[] = {
     { RPC "address = n2:111\n", "address: the node n2 has no effect" },
     { RPC "address = n1:111\n", NULL },
     { RPC "[rpc-client c]\nprocesses = p\nrpc = r\nreissue = always\n", "only if rpc.transport is stream" },
-    { NETWORK WORK "[overlay]\nnodes = 9\nseed = 1\n[protocol]\nkind = broker\nbrokers = 2\n", NULL },
-    { NETWORK WORK "[overlay]\nnodes = 9\nseed = 1\n[protocol]\nkind = broker\nbrokers = 1..2\n",
-      "seed: has no effect" },
+    { NETWORK WORK "[overlay]\nnodes = 9\nseed = 1\n[protocol]\nkind = broker\nbrokers = 2\n", "seed: has no effect" },
     { NETWORK WORK
       "standby = 1\n[overlay]\nkind = complete\nnodes = 9\njoin = uniform(0 s, 9 s)\n[protocol]\nkind = flood\n",
       NULL },

@@ -7,11 +7,11 @@ and take the clients in turn:
     broker 1: 0, 6, 9        broker 2: 4, 7        broker 3: 5, 8
 """
 from by_hand import expect, metrics, scenario
-from lab import check, end, equal, run, text
+from lab import check, end, equal, near, run, text
 
-THREE = ("[scenario] ties = by-number; settle = 0 s; [overlay] kind = complete; nodes = 10; [record] nodes = yes; "
-         "messages = yes; deliveries = yes; "
-         "[protocol] kind = broker; brokers = 3; clock = synchronous; over = datagram; ")
+DEFAULT = ("[scenario] ties = by-number; settle = 0 s; [overlay] kind = complete; nodes = 10; [record] nodes = yes; "
+           "messages = yes; deliveries = yes; [protocol] kind = broker; brokers = 3; clock = synchronous; ")
+THREE = DEFAULT + "over = datagram; "
 RETAIN = THREE + "retain = 10 min; "
 SIMULATED = "SELECT name, value FROM metric WHERE name NOT IN ('wall_s', 'events_per_s') ORDER BY name"
 
@@ -144,23 +144,97 @@ def returning_clients():
 def groups():
     two = ("[group a] members = 4..5; [group b] members = 6..7; [workload w] group = a; "
            "[workload v] kind = publish; group = b; publications = 10; interval = 1 s; ")
-    for keys in THREE, RETAIN:
-        expect("only brokers and members get a publication", keys + two, payload_messages=20 * (3 + 2), requests=0,
-               delivery_ratio=1)
+    expect("with retention, all brokers and the members get a publication", RETAIN + two,
+           payload_messages=20 * (3 + 2), requests=0, delivery_ratio=1)
+    expect("without it, broker 3 gets none for the clients of the others", THREE + two,
+           payload_messages=10 * (3 + 2) + 10 * (2 + 2), delivery_ratio=1)
+    expect("unless it is a member", THREE + two + "[group b] members = 3, 6, 7", payload_messages=20 * (3 + 2),
+           delivery_ratio=1)
 
     rows = rows_of(RETAIN + two + crash(5, "2.5 s", "recover-after = 6 s"))
     equal(received(rows, 5), list(range(10)), "a returning member fetches its group's publications")
     equal(rows("SELECT count(*) FROM arrival WHERE node > 3"), [(0,)], "and no others")
 
 
+def interest():
+    """Only client 7 is a member.  It moves from broker 2 to broker 3, which has had no member."""
+    keys = DEFAULT + "[group a] members = 7..7; [workload w] group = a; publications = 20; "
+    rows = rows_of(keys + "[network] crashed-nodes = reset" + crash(2, more="recover-after = 2 s"))
+    equal(received(rows, 7), list(range(20)), "the publications follow a member to its new broker")
+    equal(rows("SELECT messages FROM traffic WHERE kind = 'publication'"), [(20 * 3 + 2,)],
+          "and only go there, and twice to the broker that is down")
+
+    # Broker 2 drops its silent client at 7.51 s, and tells that with its next heartbeat, just after publication 8.
+    rows = rows_of(keys + crash(7))
+    equal(rows("SELECT messages FROM traffic WHERE kind = 'publication'"), [(20 + 9 + 8,)],
+          "a broker that has lost its member gets no more")
+
+    lossy = keys + "[protocol] over = datagram; [failure l] kind = loss; loss = 100 %; at = 7.545 s; until = 8.5 s"
+    equal(received(rows_of(lossy + crash(2)), 7)[-10:], list(range(10, 20)), "a lost report is repeated")
+
+
+def connections():
+    lossy = "[overlay] kind = complete; nodes = 50; [protocol] kind = broker; brokers = 3; [network] loss = 2 %; "
+    lossy += "[scenario] replications = 5; [workload w] publications = 100; "
+    expect("brokers resend by default", lossy, delivery_ratio=1, connection_share=1)
+    expect("but not over datagrams", lossy + "[protocol] over = datagram; brokers = 0..0", .005, delivery_ratio=.98)
+
+    expect("a client leaves a killed broker after one latency and a round trip",
+           DEFAULT + "[network] crashed-nodes = reset" + crash(2), repair_ms=30, delivery_ratio=1)
+    expect("its connection waits as long as its timeout", DEFAULT + "timeout = 1 min; [workload w] publications = 80" +
+           crash(2), repair_ms=4030 + 60000 + 20 - 4500)
+
+    cut = "[failure f] kind = partition; nodes = 7..7; at = 2.5 s; until = 42 s; [workload w] publications = 60"
+    expect("and so outlasts a shorter cut", DEFAULT + "timeout = 2 min" + cut, delivery_ratio=1)
+
+    star = "[overlay] kind = star; nodes = 12; [protocol] kind = tree; "
+    hub = "[overlay] kind = complete; nodes = 12; [protocol] kind = broker; brokers = 0..0; heartbeat = 1 h; "
+    for condition in ("", "[network] upload = 1 Mbit/s; download = 5 Mbit/s; [workload w] size = 10 kB",
+                      "[network] latency = uniform(5 ms, 80 ms); [workload w] interval = 1 ms; publications = 200"):
+        found = [metrics("[scenario] ties = by-number; [workload w] source = 3" + kind + condition)
+                 for kind in (hub, star)]
+        for name in "latency_mean_ms", "latency_max_ms", "payload_bytes", "bytes_per_byte":
+            near(found[0][name], found[1][name], f"{name} is that of a tree on a star: {condition}", relative=1e-6)
+
+
+def resuming_clients():
+    """Client 5 misses the 20 or 100 publications of its outage, after a short or a long stream."""
+    for over in "", "over = datagram", "over = connection":
+        for state, outage in ("no", .2), ("yes", .2), ("no", 1):
+            found = []
+            for age in 1, 9:
+                rows = rows_of(DEFAULT + f"retain = 10 min; {over}; [network] upload = 10 Mbit/s; [workload w] "
+                               f"interval = 10 ms; publications = {100 * age + 200}" +
+                               crash(5, f"{age}.035 s", f"recover-after = {outage} s; keep-state = {state}"))
+                found.append(dict(rows("SELECT name, value FROM metric")))
+                found[-1]["resent"], = rows("SELECT messages FROM traffic WHERE kind = 'recovered'")[0]
+
+            what = f"{over or 'by default'}, keep-state = {state}, {outage} s"
+            check(all(run["delivery_ratio_all"] == 1 and not run["duplicates"] and run["resent"] <= 100 * outage + 3
+                      for run in found), f"a client gets what it has missed, once: {what}", found)
+            near(found[1]["catch_up_mean_ms"], found[0]["catch_up_mean_ms"], f"as fast at any age: {what}",
+                 relative=.02)
+
+    expect("also if that takes longer than `retry`", DEFAULT + "retain = 10 min; [network] download = 2 Mbit/s; "
+           "[workload w] interval = 10 ms; publications = 900" + crash(5, "1 s", "recover-after = 3 s"),
+           duplicates=0, delivery_ratio_all=1)
+
+    scenario(DEFAULT + "retain = 200 ms; [workload w] start = 100 ms" + crash(5, more="recover-after = 1.2 s"))
+    check("retain = 200 ms is too small" in " ".join(text("why", "s.ini", "-j", 1).split()),
+          "why knows that a publication has expired between two heartbeats")
+
+
 def threads():
     keys = (RETAIN + "[scenario] ties = random; [overlay] nodes = 300; [protocol] clock = periodic; [network] "
             "latency = uniform(5 ms, 50 ms); loss = 1 %; [failure c] kind = churn; session = exponential(30 s); "
             "downtime = 3 s" + crash("nodes(brokers)", more="count = 1"))
-    found = [rows_of(keys, "--threads", count)(SIMULATED) for count in (1, 2)]
-    equal(found[0], found[1], "two threads give the same results")
+    grouped = keys.replace("over = datagram; retain = 10 min", "") + "[group g] members = 4; [workload w] group = g"
+    for study in keys, grouped:
+        found = [rows_of(study, "--threads", count)(SIMULATED) for count in (1, 2)]
+        equal(found[0], found[1], "two threads give the same results")
 
 
-for part in routes, moves, one_broker, retention, returning_clients, groups, threads:
+for part in (routes, moves, one_broker, retention, returning_clients, groups, interest, connections, resuming_clients,
+             threads):
     part()
 end()

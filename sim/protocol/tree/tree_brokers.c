@@ -6,9 +6,10 @@
  *
  * - An orphan asks the brokers in the order of their distance.
  * - A broker forwards what comes from a peer only to its clients, and only to the members of the publication's group.
- *   So a source numbers the publications of each group separately.
+ *   So a source numbers the publications of each group separately.  tree_interest.c chooses the peers that get them.
  * - With each heartbeat, a broker asks the peers that it has lost to take it back.
- * - Only brokers and sources store publications, and for a time instead of up to a number. */
+ * - Only brokers and sources store publications, and for a time instead of up to a number.
+ * - A client that restarts still knows what it has received. */
 #include <stdlib.h>
 
 #include "core/compare.h"
@@ -16,6 +17,8 @@
 #include "protocol/connection.h"
 #include "protocol/parts/brokers.h"
 #include "protocol/tree/tree.h"
+
+enum { BROKER_EXPIRY = TREE_TAGS }; /* the tag of a further timer */
 
 static bool is_broker(Node *self, NodeId node)
 {
@@ -84,20 +87,41 @@ static bool may_request(Node *self, NodeId neighbor, uint32_t publication)
             node_is_subscribed(self, neighbor, node_publication(self, publication)->group));
 }
 
-/* Frees the publications that have expired.  Gives up a gap when the backoff of its requests exceeds the retention. */
+/* Frees the publications that have expired, and starts a timer for the next one. */
 static void expire(Node *self)
 {
     const BrokerConfig *config = node_config(self);
-    TreeView *view = tree_view(self, 0);
-    while (view->kept.count && has_expired(self, held_at(&view->kept, 0)->publication))
-        held_drop(self, &view->kept);
+    BrokerState *state = node_state(self);
+    Held *kept = &tree_view(self, 0)->kept;
+    while (kept->count && has_expired(self, held_at(kept, 0)->publication))
+        held_drop(self, kept);
 
+    state->awaits_expiry = kept->count > 0;
+    if (state->awaits_expiry) {
+        SimTime age = node_now(self) - node_publication(self, held_at(kept, 0)->publication)->published;
+        node_after(self, config->retain - age + 1, BROKER_EXPIRY);
+    }
+}
+
+static void retain(Node *self, const Message *message)
+{
+    const BrokerState *state = node_state(self);
+    tree_keep(self, &tree_view(self, 0)->kept, message);
+    if (!state->awaits_expiry)
+        expire(self);
+}
+
+/* Gives up a gap when the backoff of its requests exceeds the retention. */
+static void gaps_expire(Node *self)
+{
+    const BrokerConfig *config = node_config(self);
+    TreeView *view = tree_view(self, 0);
     for (TreeStream *stream = view->streams; stream < view->streams + view->stream_count; stream++)
         if (stream->tries && stream->due - node_now(self) > config->retain)
             stream->missing_count = 0;
 }
 
-/* A broker sends to all its peers, because one that has timed out may be back. */
+/* A broker also sends to a peer that has timed out, because it may be back. */
 static void broker_forward(Node *self, NodeId from, Message message)
 {
     const BrokerShared *shared = node_shared(self);
@@ -108,7 +132,7 @@ static void broker_forward(Node *self, NodeId from, Message message)
 
     bool is_from_peer = from != NODE_NONE && is_broker(self, from);
     for (uint32_t i = 0; !is_from_peer && i < shared->count; i++)
-        if (shared->brokers[i] != node_id(self))
+        if (shared->brokers[i] != node_id(self) && interest_holds(self, i, group))
             receivers[count++] = shared->brokers[i];
 
     for (uint32_t i = 0; i < view->count; i++) {
@@ -143,7 +167,7 @@ void brokers_publish(Node *self, const Message *publication)
     message.kind = TREE_DOWN;
     message.word = next_word(self, node_publication(self, message.publication)->group);
     (void)tree_take(self, NODE_NONE, &message);
-    tree_keep(self, &view->kept, &message);
+    retain(self, &message);
 
     if (view->is_root)
         broker_forward(self, NODE_NONE, message);
@@ -151,19 +175,28 @@ void brokers_publish(Node *self, const Message *publication)
         node_send(self, view->parent, &message);
 }
 
+static bool fills_gap(Node *self, const Message *message)
+{
+    NodeId source = node_publication(self, message->publication)->source;
+    const TreeStream *stream = tree_stream_find(tree_view(self, 0), source, tree_incarnation_of(message->word));
+    return stream && tree_stream_misses(stream, tree_number_of(message->word));
+}
+
 static void receive_publication(Node *self, NodeId from, Message message)
 {
-    const BrokerState *state = node_state(self);
+    BrokerState *state = node_state(self);
     TreeView *view = tree_view(self, 0);
     if (from == view->parent)
         view->heard = node_now(self);
+    if (message.kind == TREE_RECOVERED || fills_gap(self, &message))
+        state->answered = node_now(self);
 
     bool is_delivered = node_deliver(self, &message), is_fresh = tree_take(self, from, &message);
     if (!view->is_root || !(is_delivered || is_fresh))
         return;
 
     message.word &= ~(uint64_t)TREE_COPY_FLAG;
-    tree_keep(self, &view->kept, &message);
+    retain(self, &message);
 
     /* Most nodes have what a restarted broker fetches.  Its heartbeats tell the others. */
     bool refills =
@@ -227,16 +260,45 @@ void brokers_receive(Node *self, NodeId from, const Message *message)
         peer_beats(self, from, message);
     else if (is_root && message->kind == TREE_ACCEPT)
         peer_accepts(self, from);
+    else if (message->kind == BROKER_CLIENTS)
+        interest_receive(self, from, message);
     else
         tree_receive_control(self, from, message);
+
+    if (is_root && (message->kind == TREE_ATTACH || message->kind == TREE_ACCEPT))
+        interest_link_begins(self, from);
+}
+
+/* While answers still arrive, a repeated request would fetch those twice that are on their way. */
+static bool request_waits(Node *self)
+{
+    const BrokerConfig *config = node_config(self);
+    const BrokerState *state = node_state(self);
+    TreeView *view = tree_view(self, 0);
+    SimTime wait = config->tree.retry - (node_now(self) - state->answered);
+    if (!state->answered || wait <= 0)
+        return false;
+
+    view->ask = node_after(self, wait, TREE_ASKING);
+    return true;
 }
 
 void brokers_timer(Node *self, uint32_t tag)
 {
-    if (tag == TREE_TICK)
+    if (tag == BROKER_EXPIRY) {
         expire(self);
-    if (tag == TREE_TICK && tree_is_root(self, 0))
+        return;
+    }
+
+    if (tag == TREE_ASKING && request_waits(self))
+        return;
+
+    if (tag == TREE_TICK)
+        gaps_expire(self);
+    if (tag == TREE_TICK && tree_is_root(self, 0)) {
         peers_ask(self);
+        interest_tick(self);
+    }
     tree_timer(self, tag);
 }
 
@@ -255,6 +317,31 @@ static void broker_begin(Node *self, uint32_t index)
         if (is_linked && !node_is_unused(self, *node))
             tree_child_take(self, tree_view(self, 0), *node)->kept = UINT64_MAX;
     }
+    ((BrokerState *)node_state(self))->listed = tree_view(self, 0)->count;
+}
+
+/* Exchanges what the client knows of the streams with its stored position. */
+static void position_swap(Node *self)
+{
+    const BrokerShared *shared = node_shared(self);
+    if (!shared->positions)
+        return;
+
+    TreeView *view = tree_view(self, 0);
+    ClientPosition *stored = &shared->positions[node_id(self)];
+    ClientPosition own = { view->streams, view->stream_count, view->stream_capacity, view->version };
+    view->streams = stored->streams;
+    view->stream_count = stored->count;
+    view->stream_capacity = stored->capacity;
+    view->version = stored->version;
+    *stored = own;
+}
+
+/* After a restart with keep-state.  The new request to the broker marks where the live copies begin. */
+static void client_resume(Node *self)
+{
+    tree_view(self, 0)->lost = NODE_NONE;
+    tree_orphan(self, 0, true);
 }
 
 static void client_begin(Node *self, NodeId broker)
@@ -263,6 +350,10 @@ static void client_begin(Node *self, NodeId broker)
     view->path = g_memdup2(&broker, sizeof broker);
     view->path_count = view->path_capacity = 1;
     view->rooted = true;
+    position_swap(self);
+    if (((const BrokerConfig *)node_config(self))->retain > 0)
+        node_on_resume(self, client_resume);
+
     if (node_now(self) > 0 || node_is_unused(self, broker)) {
         tree_orphan(self, 0, true);
         return;
@@ -291,6 +382,10 @@ void brokers_start(Node *self)
 void brokers_stop(Node *self)
 {
     g_free(((BrokerState *)node_state(self))->candidates);
+    if (tree_is_root(self, 0))
+        interest_free(self);
+    else
+        position_swap(self);
     tree_with_repair.stop(self);
 }
 
@@ -310,6 +405,8 @@ bool brokers_prepare(const void *config, const ProtocolScope *scope, void *data,
     shared->brokers = g_new(NodeId, nodes);
     shared->home = g_new(uint32_t, nodes);
     shared->turn = g_new0(uint32_t, nodes);
+    if (((const BrokerConfig *)config)->retain > 0)
+        shared->positions = g_new0(ClientPosition, nodes);
 
     const NodeId *order = shared->order = ties_order(scope->ties, nodes);
     for (const NodeId *node = order; node < order + nodes; node++) {
@@ -319,6 +416,10 @@ bool brokers_prepare(const void *config, const ProtocolScope *scope, void *data,
         shared->brokers[shared->count++] = *node;
     }
 
+    shared->clients = g_new(GArray *, shared->count);
+    for (uint32_t i = 0; i < shared->count; i++)
+        shared->clients[i] = g_array_new(FALSE, FALSE, sizeof(NodeId));
+
     g_autofree uint32_t *counts = g_new0(uint32_t, shared->count);
     Hubs hubs = { shared->brokers, counts, shared->count, latency_in, scope };
     for (const NodeId *node = order; scope->is_leaf && node < order + nodes; node++) {
@@ -326,6 +427,7 @@ bool brokers_prepare(const void *config, const ProtocolScope *scope, void *data,
             continue;
         hubs_assign(&hubs, *node, 1, &shared->home[*node]);
         shared->turn[*node] = counts[shared->home[*node]] - 1;
+        g_array_append_vals(shared->clients[shared->home[*node]], node, 1);
     }
     return true;
 }
@@ -333,6 +435,13 @@ bool brokers_prepare(const void *config, const ProtocolScope *scope, void *data,
 void brokers_release(void *data)
 {
     BrokerShared *shared = data;
+    for (uint32_t v = 0; shared->positions && v < shared->nodes; v++)
+        tree_streams_free(shared->positions[v].streams, shared->positions[v].count);
+    for (uint32_t i = 0; i < shared->count; i++)
+        g_array_unref(shared->clients[i]);
+
+    g_free(shared->positions);
+    g_free(shared->clients);
     g_free(shared->order);
     g_free(shared->brokers);
     g_free(shared->home);

@@ -124,3 +124,10 @@ void tree_stream_expire(Node *self, const TreeView *view, TreeStream *stream)
     else
         (void)trim_gaps(self, stream, stream->end);
 }
+
+void tree_streams_free(TreeStream *streams, uint32_t count)
+{
+    for (uint32_t i = 0; i < count; i++)
+        g_free(streams[i].missing);
+    g_free(streams);
+}

@@ -161,17 +161,24 @@ static char *carried_rows_text(const Description *setup)
     return layout_list(names);
 }
 
+static bool has_lost_messages(const Description *setup)
+{
+    static const char *const losses[] = { "dropped_loss", "dropped_link_cut", "dropped_partition" };
+    for (guint i = 0; i < setup->rows->len; i++) {
+        const RowId *row = description_row(setup, i);
+        for (size_t k = 0; k < G_N_ELEMENTS(losses); k++)
+            if (samples_value(setup->samples, row->variant, row->point, losses[k]) > 0)
+                return true;
+    }
+    return false;
+}
+
 /* The set-up names the rows with connections. */
 static void explain_transport(const Description *setup, GPtrArray *footnotes)
 {
     bool has_several = (setup->transports & (setup->transports - 1)) != 0;
-    if (!has_several)
-        return;
-
-    ResultNotice *footnote =
-        notices_add(footnotes, NOTICE_FOOTNOTE, "Connections resend lost messages, and datagrams do not.");
-    footnote->advice =
-        g_strdup("Setting [protocol]" NO_BREAK "over" NO_BREAK "=" NO_BREAK "connection gives connections to all.");
+    if (has_several && has_lost_messages(setup))
+        (void)notices_add(footnotes, NOTICE_FOOTNOTE, "Connections resend lost messages, and datagrams do not.");
 }
 
 /* The measured transports leave out a communication model. */

@@ -2,6 +2,7 @@
 #include "scenario/defaults/transport.h"
 
 #include "core/defaults.h"
+#include "core/fault.h"
 #include "ipc/carrier/carrier.h"
 #include "scenario/advice.h"
 #include "scenario/effect/effects.h"
@@ -76,6 +77,12 @@ bool transport_keeps_datagrams(const Scenario *scenario, const Variant *protocol
            (protocol && kind_always_has(protocol, TRAIT_REAL_ONE_USES_UDP));
 }
 
+bool transport_connects_by_kind(const Scenario *scenario, const Variant *protocol)
+{
+    return scenario->settings.run_on != RUN_ON_SOCKETS && protocol &&
+           kind_always_has(protocol, TRAIT_REAL_ONE_CONNECTS);
+}
+
 static bool keeps_datagrams(const Scenario *row)
 {
     return transport_keeps_datagrams(row, row->protocol.variant);
@@ -132,7 +139,7 @@ bool transport_needs_timeout(const Plan *plan, uint32_t variant, uint32_t point)
 
 static bool has_special_defaults(const Scenario *row)
 {
-    return scenario_overlay(row)->live || transport_needs_slow_start(row);
+    return scenario_overlay(row)->live || transport_needs_slow_start(row) || row->protocol_settings.is_implied;
 }
 
 void transport_keep_under_cut(const Plan *plan, uint32_t row, GStrvBuilder *overrides)
@@ -208,13 +215,81 @@ static char *connection_lines(const Plan *plan, const bool *is_asked)
 
 static bool resends_despite_code(const Scenario *row)
 {
-    return packets_of(row) == PACKETS_CODED && overlay_has_connections(&row->overlay);
+    bool connects = overlay_has_connections(&row->overlay) || row->protocol_settings.is_implied;
+    return packets_of(row) == PACKETS_CODED && connects;
+}
+
+/* What the user writes in the rows that have no `over`. */
+typedef enum { CHOICE_NONE, CHOICE_CONNECTION, CHOICE_DATAGRAM } Choice;
+
+/* Sorts the rows whose connections would have no written timeout, and returns true if their defaults differ. */
+static bool timeouts_differ(const Plan *plan, const GPtrArray *settings, Choice choice, GArray *usual, GArray *special)
+{
+    g_array_set_size(usual, 0);
+    g_array_set_size(special, 0);
+    if (!any_row(plan, scenario_cuts_links))
+        return false;
+
+    for (uint32_t i = 0; i < settings->len; i++) {
+        const Scenario *row = plan->scenarios[i];
+        if (!row->protocol.config || ini_entry(settings->pdata[i], "network", NULL, "connection-timeout"))
+            continue;
+
+        bool is_chosen = choice != CHOICE_NONE && is_unwritten(ini_entry(settings->pdata[i], "protocol", NULL, "over"));
+        bool connects = is_chosen ? choice == CHOICE_CONNECTION || overlay_has_connections(&row->overlay)
+                                  : scenario_has_connections(row);
+        bool is_special = scenario_overlay(row)->live || (row->protocol_settings.is_implied && !is_chosen);
+        if (connects)
+            g_array_append_val(is_special ? special : usual, i);
+    }
+    return usual->len && special->len;
+}
+
+static const char *usual_timeout(void)
+{
+    return params_find(network_params, "connection-timeout")->fallback;
+}
+
+/* Returns what a choice needs besides `over`; NULL if nothing.  Free the text. */
+static char *timeout_line(const Plan *plan, const GPtrArray *settings, Choice choice)
+{
+    g_autoptr(GArray) usual = g_array_new(FALSE, FALSE, sizeof(uint32_t)), special = g_array_copy(usual);
+    if (!timeouts_differ(plan, settings, choice, usual, special))
+        return NULL;
+    return g_strdup_printf(" and 'connection-timeout = %s' in [network]%s", usual_timeout(), in_each_file(plan));
+}
+
+/* Appends the lines of the error that say how to choose. */
+static void add_choices(GPtrArray *lines, const Plan *plan, const GPtrArray *settings, const bool *is_asked)
+{
+    g_autofree char *connections = connection_lines(plan, is_asked);
+    g_autofree char *of_connections = timeout_line(plan, settings, CHOICE_CONNECTION);
+    g_ptr_array_add(lines, g_strdup_printf("- If your system uses TCP or QUIC, write %s%s.  Loss then costs time.",
+                                           connections, of_connections ?: ""));
+
+    g_autofree char *of_datagrams = timeout_line(plan, settings, CHOICE_DATAGRAM);
+    g_ptr_array_add(lines, g_strdup_printf("- To see what each protocol does against loss by itself, as most papers "
+                                           "do, write 'over = datagram' in [protocol]%s%s.",
+                                           in_each_file(plan), of_datagrams ?: ""));
+
+    g_autoptr(GArray) by_overlay = g_array_new(FALSE, FALSE, sizeof(uint32_t));
+    for (uint32_t i = 0; i < settings->len; i++)
+        if (overlay_has_connections(&plan->scenarios[i]->overlay))
+            g_array_append_val(by_overlay, i);
+
+    g_autofree char *names = rows_text(plan, by_overlay);
+    if (by_overlay->len)
+        g_ptr_array_add(lines, g_strdup_printf("  In %s, the links of the overlay resend even then.", names));
+    if (of_connections || of_datagrams)
+        g_ptr_array_add(lines, g_strdup_printf("A connection outlasts a cut of %s, as in QUIC.  To notice crashes as "
+                                               "soon as a tree does, write %s instead.",
+                                               usual_timeout(), DEFAULT_TIMEOUT));
 }
 
 /* Returns true if it has reported an error. */
 static bool check_over(const Plan *plan, const GPtrArray *settings, Faults *faults)
 {
-    /* Rows that keep datagrams are meant to lose messages.  Coded ones count if the overlay of one resends after all. */
+    /* Rows that keep datagrams are meant to lose messages.  Coded ones count if one of them resends after all. */
     bool counts_coded = any_row(plan, resends_despite_code);
     g_autoptr(GArray) resending = g_array_new(FALSE, FALSE, sizeof(uint32_t)), losing = g_array_copy(resending);
     g_autofree bool *is_asked = g_new0(bool, plan->variant_count);
@@ -234,39 +309,50 @@ static bool check_over(const Plan *plan, const GPtrArray *settings, Faults *faul
         return false;
 
     g_autofree char *some = rows_text(plan, resending), *others = rows_text(plan, losing);
-    g_autofree char *lines = connection_lines(plan, is_asked);
-    faults_add(faults, line_of(plan, "protocol"), "protocol", "over",
-               "missing: by default, lost messages would be resent in %s, but not in %s; %sto resend in all these "
-               "rows, write %s; to resend only on the links of overlays such as hyparview, write 'over = datagram' "
-               "in [protocol]%s",
-               some, others, has_auto ? "remove the value auto, and " : "", lines, in_each_file(plan));
+    g_autoptr(GPtrArray) lines = g_ptr_array_new_with_free_func(g_free);
+    g_ptr_array_add(lines, g_strdup_printf("missing: by default, lost messages would be resent in %s, but not in %s; "
+                                           "%schoose one:",
+                                           some, others, has_auto ? "remove the value auto, and " : ""));
+    add_choices(lines, plan, settings, is_asked);
+    faults_add_lines(faults, line_of(plan, "protocol"), "protocol", "over", lines);
     return true;
 }
 
-/* If `over` is asked for, the answer may give connections to more rows. */
-static void check_timeout(const Plan *plan, const GPtrArray *settings, bool asks_for_over, Faults *faults)
+static void check_timeout(const Plan *plan, const GPtrArray *settings, Faults *faults)
 {
-    g_autoptr(GArray) fixed = g_array_new(FALSE, FALSE, sizeof(uint32_t)), dynamic = g_array_copy(fixed);
-    for (uint32_t i = 0; i < settings->len; i++) {
-        const Scenario *row = plan->scenarios[i];
-        if (!row->protocol.config || ini_entry(settings->pdata[i], "network", NULL, "connection-timeout"))
-            continue;
-
-        const Entry *over = ini_entry(settings->pdata[i], "protocol", NULL, "over");
-        if (scenario_has_connections(row) || (asks_for_over && is_unwritten(over)))
-            g_array_append_val(scenario_overlay(row)->live ? dynamic : fixed, i);
-    }
-    if (!fixed->len || !dynamic->len)
+    g_autoptr(GArray) usual = g_array_new(FALSE, FALSE, sizeof(uint32_t)), special = g_array_copy(usual);
+    if (!timeouts_differ(plan, settings, CHOICE_NONE, usual, special))
         return;
 
-    g_autofree char *some = rows_text(plan, fixed), *others = rows_text(plan, dynamic);
-    const char *usual = params_find(network_params, "connection-timeout")->fallback, *files = in_each_file(plan);
-    faults_add(faults, line_of(plan, "network"), "network", "connection-timeout",
-               "missing%s: by default, a connection would outlast a cut of %s in %s, but only of %s in %s; to wait as "
-               "QUIC does, write 'connection-timeout = %s' in [network]%s; to notice crashes as soon as a tree does, "
-               "write 'connection-timeout = %s' in [network]%s",
-               asks_for_over ? " for over = connection" : "", usual, some, DEFAULT_TIMEOUT, others, usual, files,
-               DEFAULT_TIMEOUT, files);
+    const Scenario *first = plan->scenarios[g_array_index(special, uint32_t, 0)];
+    g_autofree char *timeout = format_duration(first->network.connection_timeout);
+    g_autofree char *some = rows_text(plan, usual), *others = rows_text(plan, special);
+    g_autoptr(GPtrArray) lines = g_ptr_array_new_with_free_func(g_free);
+    g_ptr_array_add(lines, g_strdup_printf("missing: by default, a connection would outlast a cut of %s in %s, but of "
+                                           "%s in %s; choose one:",
+                                           usual_timeout(), some, timeout, others));
+    g_ptr_array_add(lines, g_strdup_printf("- To wait as QUIC does, write 'connection-timeout = %s' in [network]%s.",
+                                           usual_timeout(), in_each_file(plan)));
+    g_ptr_array_add(lines, g_strdup_printf("- To notice crashes as soon as a tree does, write 'connection-timeout = "
+                                           "%s' in [network]%s.",
+                                           DEFAULT_TIMEOUT, in_each_file(plan)));
+    faults_add_lines(faults, line_of(plan, "network"), "network", "connection-timeout", lines);
+}
+
+/* The links of some overlays are connections, whatever [protocol] says. */
+static void note_idle_datagrams(const Plan *plan, const GPtrArray *settings, Faults *faults)
+{
+    for (uint32_t i = 0; i < settings->len; i++) {
+        const Scenario *row = plan->scenarios[i];
+        const Entry *over = ini_entry(settings->pdata[i], "protocol", NULL, "over");
+        bool is_default = !transport_wants_connections(plan, row) || keeps_datagrams(row);
+        if (!is_unwritten(over) && row->protocol_settings.over == CARRIER_NONE && is_default &&
+            overlay_has_connections(&row->overlay))
+            faults_add(faults_notes(faults), over->line, "protocol", "over",
+                       "'datagram' has no effect on %s, whose links are connections; to give all variants the same "
+                       "transport, use over = connection",
+                       row->overlay.variant->name);
+    }
 }
 
 /* A call is one datagram of any size, so loss would hit a large message no harder than a small one. */
@@ -288,7 +374,8 @@ void transport_check(const Plan *plan, const GPtrArray *settings, Faults *faults
 {
     check_calls(plan, settings, faults);
 
-    bool asks_for_over = any_row(plan, scenario_loses_messages) && check_over(plan, settings, faults);
-    if (any_row(plan, scenario_cuts_links))
-        check_timeout(plan, settings, asks_for_over, faults);
+    if (!any_row(plan, scenario_loses_messages))
+        note_idle_datagrams(plan, settings, faults);
+    else if (!check_over(plan, settings, faults))
+        check_timeout(plan, settings, faults);
 }

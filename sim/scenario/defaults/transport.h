@@ -19,6 +19,12 @@ bool scenario_cuts_links(const Scenario *scenario);
  * `protocol` may be NULL. */
 bool transport_keeps_datagrams(const Scenario *scenario, const Variant *protocol);
 
+/* True if the protocol has connections whatever its packets are.  `protocol` may be NULL.
+ *
+ * If nothing else asks for them, they are implied (ProtocolSettings.is_implied).  The rivals then have datagrams.  So
+ * that the transport picks no winner, these connections start warm, add no headers, and send each message whole. */
+bool transport_connects_by_kind(const Scenario *scenario, const Variant *protocol);
+
 /* True if some row has large packets, and none loses messages.  Then the rows with small packets get connections too. */
 bool transport_is_shared(const Plan *plan);
 
@@ -39,5 +45,6 @@ bool transport_needs_timeout(const Plan *plan, uint32_t variant, uint32_t point)
 /* Adds the values for --set with which a row keeps its transport, and the plan is accepted, if all rows get a cut. */
 void transport_keep_under_cut(const Plan *plan, uint32_t row, GStrvBuilder *overrides);
 
-/* Reports the defaults that would differ.  `settings` has the merged Ini of each row; all rows must be valid. */
+/* Reports the defaults that would differ, and an `over` without effect.
+ * `settings` has the merged Ini of each row; all rows must be valid. */
 void transport_check(const Plan *plan, const GPtrArray *settings, Faults *faults);

@@ -1,11 +1,16 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "scenario/sets/tiers.h"
 
+#include <stdlib.h>
 #include <string.h>
 
+#include "core/compare.h"
 #include "scenario/effect/effects.h"
 #include "scenario/groups.h"
+#include "scenario/node_names.h"
+#include "scenario/nodes/places.h"
 #include "scenario/sets/sets_private.h"
+#include "workload/publish.h"
 
 /* If both have such a key, the overlay's decides, and the protocol's must agree. */
 static const char *const sections[] = { "overlay", "protocol" };
@@ -118,6 +123,79 @@ char *tier_kinds_text(const char *name)
                 g_string_append_printf(kinds, "%sthe %s '%s'", kinds->len ? " or " : "", sections[i], (*kind)->name);
         }
     return kinds->len ? g_strdup(kinds->str) : NULL;
+}
+
+/* ---- the nodes of a count ---- */
+
+NodeId *core_spread(uint32_t nodes, uint32_t size, const bool *is_source, const uint32_t *site_of)
+{
+    g_assert(size <= nodes);
+    g_autofree uint32_t *turns = g_new0(uint32_t, site_of ? nodes : 1);
+    g_autoptr(GArray) ranks = g_array_new(FALSE, FALSE, sizeof(uint64_t));
+    for (int sources = 0; sources <= 1; sources++)
+        for (NodeId v = 0; v < nodes; v++) {
+            uint32_t *turn = &turns[site_of ? site_of[v] : 0];
+            if (is_source[v] != sources || *turn == size)
+                continue;
+
+            uint64_t rank = (2 * (uint64_t)(*turn)++ + (uint64_t)sources) * nodes + v;
+            g_array_append_val(ranks, rank);
+        }
+    g_array_sort(ranks, compare_u64);
+
+    NodeId *core = g_new(NodeId, size + 1);
+    for (uint32_t i = 0; i < size; i++)
+        core[i] = (NodeId)(g_array_index(ranks, uint64_t, i) % nodes);
+    qsort(core, size, sizeof *core, compare_u32);
+    return core;
+}
+
+/* Returns false if only a run can tell. */
+static bool find_fixed_sources(const Scenario *scenario, bool *is_source)
+{
+    for (guint i = 0; i < scenario->workloads->len; i++) {
+        const Part *workload = scenario->workloads->pdata[i];
+        PublishSchedule schedule;
+        if (!publish_schedule(workload->variant, workload->config, &schedule) || !schedule.publications)
+            continue;
+
+        g_autoptr(GArray) sources = nodes_fixed(scenario, schedule.sources);
+        if (!sources)
+            return false;
+        for (guint k = 0; k < sources->len; k++)
+            is_source[g_array_index(sources, NodeId, k)] = true;
+    }
+    return true;
+}
+
+char *core_nodes_text(const Scenario *scenario)
+{
+    enum { NAMED_MOST = 3 };
+    const Nodes *count = scenario_core(scenario);
+    if (!count || (count->kind != NODES_COUNT && count->kind != NODES_SHARE) || scenario->nodes > FIXED_NODES_MOST)
+        return NULL;
+
+    g_auto(FixedLayout) layout = fixed_layout(scenario);
+    g_autofree bool *is_source = g_new0(bool, scenario->nodes);
+    if (layout.nodes != scenario->nodes || (scenario->sites && !layout.site_of) ||
+        !find_fixed_sources(scenario, is_source))
+        return NULL;
+
+    uint32_t size = nodes_count(count, scenario->nodes), named = 0;
+    g_autofree NodeId *core = core_spread(scenario->nodes, size, is_source, layout.site_of);
+    char *const *names = scenario_node_names(scenario, &named);
+
+    GString *text = g_string_new(size == 1 ? "node " : "nodes ");
+    for (uint32_t i = 0; i < MIN(size, NAMED_MOST); i++) {
+        g_string_append(text, !i ? "" : i + 1 < size ? ", " : " and ");
+        if (core[i] < named)
+            g_string_append(text, names[core[i]]);
+        else
+            g_string_append_printf(text, "%lu", scenario_node_number(scenario, core[i]));
+    }
+    if (size > NAMED_MOST)
+        g_string_append_printf(text, " and %u more", size - NAMED_MOST);
+    return g_string_free(text, FALSE);
 }
 
 /* ---- checks ---- */

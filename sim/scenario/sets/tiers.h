@@ -24,5 +24,13 @@ void making_tiers(Making *making);
 /* Checks the core, and that clients cannot relay. */
 void fits_tiers(const Making *making);
 
+/* Returns the `size` nodes that a count selects, in ascending order; free them.  The sites take turns, each with its
+ * lowest number, so a larger core includes a smaller one.  Sources come last, both in their site and in their turn.
+ * `site_of` is NULL without sites. */
+NodeId *core_spread(uint32_t nodes, uint32_t size, const bool *is_source, const uint32_t *site_of);
+
+/* Names the first nodes of a core that is given as a count.  NULL if it is not, or if only a run can tell.  Free it. */
+char *core_nodes_text(const Scenario *scenario);
+
 /* Names the kinds that have a tier with this name, as in "the protocol 'broker'"; NULL if none has.  Free it. */
 char *tier_kinds_text(const char *name);

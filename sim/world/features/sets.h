@@ -100,9 +100,8 @@ bool sets_draw(World *world, GError **error);
  * nodes have no places. */
 uint64_t *sets_preview(const World *world);
 
-/* These add nodes to a bit set: those of nodes_resolve(), or those with the largest weights, of equal ones by rank. */
+/* Adds the nodes of nodes_resolve() to a bit set. */
 void nodes_choose(const World *world, const Nodes *nodes, Random *random, uint64_t *is_member);
-void heaviest_choose(const World *world, const double *weights, uint32_t size, uint64_t *is_member);
 
 /* Adds the members of a set to a bit set, also before sets_draw().  NULL is `others`, which is empty if all sets are
  * tiers. */

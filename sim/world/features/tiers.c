@@ -7,7 +7,6 @@
 #include "scenario/sets/tiers.h"
 #include "world/features/sets.h"
 #include "world/features/sites.h"
-#include "world/features/ties.h"
 #include "world/modules.h"
 #include "world/setup/start.h"
 
@@ -24,22 +23,18 @@ static bool has_independent_sites(const World *world)
     return world->sites != NULL;
 }
 
-/* Takes one node of each site in turn, so a larger core includes the nodes of a smaller one.  Sources come last, both
- * in their site and in their turn. */
 static void spread_over_sites(const World *world, uint32_t size, uint64_t *is_core)
 {
-    g_autofree uint64_t *is_source = g_new0(uint64_t, world->nodes / 64 + 1);
-    (void)sources_preview(world, NULL, is_source);
+    g_autofree uint64_t *sources = g_new0(uint64_t, world->nodes / 64 + 1);
+    (void)sources_preview(world, NULL, sources);
+    g_autofree bool *is_source = g_new(bool, world->nodes);
+    for (NodeId v = 0; v < world->nodes; v++)
+        is_source[v] = bit_get(sources, v);
 
-    g_autofree NodeId *order = ties_order(overlay_ties(world), world->nodes);
-    g_autofree uint32_t *turns = has_independent_sites(world) ? g_new0(uint32_t, world->sites->count) : NULL;
-    g_autofree double *priority = g_new(double, world->nodes);
-    for (int sources = 0; sources <= 1; sources++)
-        for (const NodeId *node = order; node < order + world->nodes; node++)
-            if (bit_get(is_source, *node) == sources)
-                priority[*node] = -(turns ? 2.0 * turns[site_of(world, *node)]++ : 0) - sources;
-
-    heaviest_choose(world, priority, size, is_core);
+    const uint32_t *site_of = has_independent_sites(world) ? world->sites->site_of : NULL;
+    g_autofree NodeId *core = core_spread(world->nodes, size, is_source, site_of);
+    for (uint32_t i = 0; i < size; i++)
+        bit_set(is_core, core[i]);
 }
 
 void tier_choose(const World *world, Tier tier, uint64_t *is_member)

@@ -18,7 +18,7 @@ FLOOD = "[protocol]\nkind = flood\n"
 RING = "[overlay]\nkind = ring\nnodes = 8\n"
 TREE = "[overlay]\nkind = kary-tree\narity = 3\nnodes = 13\n[protocol]\nkind = tree\n"
 CRASH = "[failure f]\nkind = crash\nnodes = 1\nat = 2.5 s\n"
-EQUALIZER = "[protocol] over = connection gives connections to all"
+RESENDING = "Connections resend lost messages, and datagrams do not"
 
 
 def joined(output: str) -> str:
@@ -125,12 +125,12 @@ def transport() -> None:
     shown = case("hidden-transport", "--replications", 2)
     equal([name for name, line in lines_of(shown).items() if "over connections" in line], ["plumtree"],
           "one variant has connections")
-    check(EQUALIZER in joined(shown) and means("delivery_ratio")["tree"] < 0.9, "a footnote names the remedy", shown)
-    has(text("compare", "out"), "after 1 s; .*keep = 10 s; over connections.*" + re.escape(EQUALIZER),
+    check(RESENDING in joined(shown) and means("delivery_ratio")["tree"] < 0.9, "a footnote explains it", shown)
+    has(text("compare", "out"), "after 1 s; .*keep = 10 s; over connections.*" + re.escape(RESENDING),
         "so does compare")
     plot_text_has("setup", "over connections.*datagrams", "the set-up of the figures has the difference")
     shown = case("hidden-transport", "--replications", 2, "--set", "protocol.over=connection")
-    check(set(means("delivery_ratio").values()) == {1} and EQUALIZER not in joined(shown), "which works", shown)
+    check(set(means("delivery_ratio").values()) == {1} and RESENDING not in joined(shown), "connections for all end the difference", shown)
     has(shown, "Protocol over connections", "a shared transport is in the set-up")
 
     has(case("headers-for-one-variant", "--replications", 1), "(?i)HyParView.* over connections.* resend lost",
@@ -141,8 +141,9 @@ def transport() -> None:
         "note: .*'datagram' has no effect on hyparview", "over = datagram cannot remove connections")
     lacks(written(BASE + RING + FLOOD + "over = datagram\n"), "no effect|Connections", "but is right on a ring")
 
-    has(written(BASE + RING + FLOOD + "[sweep]\noverlay.kind = ring, hyparview\n"),
-        "connections only with overlay hyparview .*" + re.escape(EQUALIZER), "a sweep can change the transport")
+    shown = written(BASE + RING + FLOOD + "[sweep]\noverlay.kind = ring, hyparview\n")
+    has(shown, "connections only with overlay hyparview", "a sweep can change the transport")
+    lacks(shown, RESENDING, "without loss, that needs no footnote")
     equal(lines_of(written(BASE + RING + FLOOD + "[variant a]\n[variant b]\nprotocol.over = stream\n")),
           {"a": "over datagrams", "b": "over TCP streams"}, "a communication model is named")
 

@@ -1,7 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A study is refused if an unwritten `over` or `connection-timeout` would differ between its rows, and only then."""
-import itertools
 import re
 import shlex
 
@@ -26,6 +25,7 @@ CONNECTED = "protocol.over = connection\n"
 LOSS = "[failure f]\nkind = loss\nloss = 5 %\n"
 CUT = "[failure f]\nkind = partition\nfraction = 30 %\nat = 1 s\nuntil = 3 s\n"
 SIZES = "[sweep]\nworkload.w.size = 14480 B, 14481 B\n"
+BROKER = "[variant broker]\nprotocol.kind = broker\n"
 BOTH = ["connection-timeout", "over"]
 
 PLUG_IN = """import banyan
@@ -44,14 +44,16 @@ class Relay(banyan.Protocol):
 def errors(*paths):
     """Returns the error of each key."""
     done = banyan("check", *paths)
-    found = dict(re.findall(r"^\S+:\d+: \[\w[^]]*\] (\S+): (.*)", done.stderr, re.M)) if done.returncode else {}
-    assert done.returncode == (2 if found else 0), done.stderr
+    found = dict(re.findall(r"^\S+:\d+: \[\w[^]]*\] (\S+): (.*(?:\n  .*)*)", done.stderr, re.M))
+    if done.returncode == 0:
+        return {}
+    assert done.returncode == 2 and len(found) == 1, done.stderr
     return found
 
 
 def choices(error):
     """Returns the lines of each choice, with their sections."""
-    offered = (re.findall(r"'([^']+ = [^']+)' in (\[[^]]+\])", part) for part in error.split(";")[1:])
+    offered = (re.findall(r"'([^']+ = [^']+)' in (\[[^]]+\])", part) for part in error.splitlines()[1:])
     return [lines for lines in offered if lines]
 
 
@@ -65,18 +67,20 @@ def pasted(study, lines):
 def ask(what, keys, *studies, options=()):
     paths = [write(f"{name}.ini", study) for name, study in zip("ab", studies)]
     found = errors(*paths, *options)
-    equal(sorted(found), keys, f"{what}: asks for {' and '.join(keys) or 'nothing'}")
+    offers = [choice for error in found.values() for choice in choices(error)]
+    asked = sorted({line.split(" = ")[0].removeprefix("protocol.") for lines in offers for line, _ in lines})
+    equal(asked, keys, f"{what}: asks for {' and '.join(keys) or 'nothing'}")
     if not found:
         return found
 
-    offers = [choices(error) for error in found.values()]
-    refused = []
-    for picked in itertools.product(*offers):
+    objections = []
+    for lines in offers:
         for path, study in zip(paths, studies):
-            write(path, pasted(study.replace("protocol.over = auto\n", ""), sum(picked, [])))
-        refused += errors(*paths, *options).values()
-    check(all(len(offer) == 2 for offer in offers) and not refused,
-          f"{what}: each choice is accepted", (offers, refused))
+            write(path, pasted(study.replace("protocol.over = auto\n", ""), lines))
+        done = banyan("check", *paths, *options)
+        if done.returncode or "] over:" in done.stderr:
+            objections.append(done.stderr)
+    check(len(offers) == 2 and not objections, f"{what}: each choice is accepted without a note", (offers, objections))
     return found
 
 
@@ -102,6 +106,14 @@ for what, keys, study in (
         ("loss at one sweep point", ["over"], STATIC + DYNAMIC + "[sweep]\nnetwork.loss = 0 %, 1 %\n"),
         ("sizes on both sides of the first window", ["over"], STATIC + CUT + SIZES),
         ("a written auto", ["over"], STATIC + "protocol.over = auto\n" + DYNAMIC + LOSS),
+        ("brokers alone", [], BROKER + CUT + "[sweep]\nprotocol.timeout = 2 s, 5 s\n"),
+        ("brokers beside a dynamic overlay", [], BROKER + DYNAMIC + CUT),
+        ("brokers without loss", [], BROKER + STATIC),
+        ("brokers under loss", ["over"], BROKER + STATIC + LOSS),
+        ("brokers with a code", ["over"], "packets = 6\nneeded = 4\n" + BROKER + STATIC + LOSS),
+        ("brokers in a partition", ["over"], BROKER + STATIC + CUT),
+        ("brokers beside written connections", ["connection-timeout"], BROKER + STATIC + CONNECTED + CUT),
+        ("a timeout that both choices need", BOTH, STATIC + CONNECTED + CYCLON + DYNAMIC + CUT),
         ("a partition", BOTH, STATIC + DYNAMIC + CUT),
         ("a cut link", BOTH, STATIC + DYNAMIC + "[failure f]\nkind = link-down\ntarget = 0-1\n"),
         ("an isolated region", BOTH,
@@ -141,6 +153,7 @@ RING = "[variant ring]\noverlay.kind = ring\nprotocol.kind = flood\n"
 OVER, TIMEOUT = "protocol.over=connection", "network.connection-timeout=30 s"
 for what, study, keys in (("static rows", RING + STATIC, []),
                           ("a dynamic row", RING + DYNAMIC, ["protocol.over=datagram"]),
+                          ("brokers", RING + BROKER, ["protocol.over=datagram"]),
                           ("written connections", RING + CONNECTED + DYNAMIC, [OVER, TIMEOUT]),
                           ("a large row", RING + DYNAMIC + "workload.w.size = 15 kB\n", [OVER, TIMEOUT])):
     said = text("worst", write("worst.ini", COMMON + study), "--cut", 2, "--runs", 10, "-o", "worst", "-j", 1)

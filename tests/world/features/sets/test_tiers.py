@@ -26,6 +26,15 @@ def members():
           "a count is spread over the sites")
     equal(sets_of(NUMBERED + RELAYS + "core = 10 %")["core"], [1, 2], "a share is a count")
 
+    for seed in range(3):
+        equal(sets_of(f"[scenario] seed = {seed}; " + BROKER + "[network] sites = 4")["brokers"], [1, 5, 10],
+              "a count takes the lowest numbers, whatever the seed")
+    for keys, named in ((BROKER + "[network] sites = 4", "3 brokers (nodes 1, 5 and 10)"),
+                        (RELAYS + "core = 5; [workload w] source = 2", "5 core nodes (nodes 0, 1, 3 and 2 more)"),
+                        (BROKER + "[workload w] source = random", "3 brokers;")):
+        shown = " ".join(text("run", scenario(keys), "--fresh", "-j", 1).split())
+        check(named in shown, "the set-up names them if all runs have the same", shown)
+
     drawn = set()
     for seed in range(5):
         keys = f"[scenario] seed = {seed}; [network] sites = 4; [workload w] source = random(2); "
@@ -33,7 +42,7 @@ def members():
         equal(sets_of(BROKER + "brokers = 6" + keys)["brokers"], core, "equal counts give equal nodes")
         equal(sorted(Counter(node // 5 for node in core).values()), [1, 1, 2, 2], "also spread evenly")
         drawn.add(tuple(core))
-    check(len(drawn) > 1, "each seed has other nodes")
+    check(len(drawn) > 1, "they avoid the sources of each run")
 
     found = sets_of(BROKER + "brokers = nodes(hubs); [nodes hubs] members = 4")
     check(found["brokers"] == found["hubs"] and found["clients"] == found["others"], "a set can be the brokers")
