@@ -4,6 +4,7 @@
 
 #include "core/declared.h"
 #include "report/judge/result_warnings.h"
+#include "report/judge/store_limit.h"
 #include "report/setup/setup_private.h"
 #include "report/stored/account.h"
 #include "report/exposure/written.h"
@@ -42,10 +43,14 @@ static bool is_written(const Samples *samples, const char *title, const char *ke
     return false;
 }
 
-static bool store_was_too_small(const Samples *samples, const char *key)
+static bool store_was_too_small(const Description *setup, const Param *store)
 {
-    g_autofree char *topic = g_strconcat(REMARK_NOTE REMARK_STORE, key, NULL);
-    return runs_have_remark(samples, topic);
+    for (guint i = 0; i < setup->rows->len; i++)
+        if (catch_up_limit(setup->samples, *description_row(setup, i)) == store)
+            return true;
+
+    g_autofree char *topic = g_strconcat(REMARK_NOTE REMARK_STORE, store->name, NULL);
+    return runs_have_remark(setup->samples, topic);
 }
 
 static bool tells_idle_limit(const Description *setup, guint variant, const Phrase *phrase)
@@ -61,7 +66,7 @@ static bool tells_idle_limit(const Description *setup, guint variant, const Phra
         return key_is(param, KEY_AMOUNT) && is_never_reached(setup, section->title, key);
 
     return !blank && key_is(param, KEY_CAPACITY) && !is_written(setup->samples, section->title, key) &&
-           !store_was_too_small(setup->samples, key);
+           !store_was_too_small(setup, param);
 }
 
 static bool tells_plugin_default(const Description *setup, guint variant, const Phrase *phrase)

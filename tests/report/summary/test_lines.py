@@ -133,7 +133,7 @@ def transport() -> None:
     check(set(means("delivery_ratio").values()) == {1} and RESENDING not in joined(shown), "connections for all end the difference", shown)
     has(shown, "Protocol over connections", "a shared transport is in the set-up")
 
-    has(case("headers-for-one-variant", "--replications", 1), "(?i)HyParView.* over connections.* resend lost",
+    has(case("headers-for-one-variant", "--replications", 1), "(?i)HyParView.* over connections",
         "the different transports are named")
     check(max(means("bytes_per_byte").values()) < 1.1 * min(means("bytes_per_byte").values()),
           "and neither pays for headers")
@@ -161,6 +161,19 @@ def catching_up() -> None:
     lacks(written(pull), "catch up", "without restarts, the rule has no effect")
     written(pull + "recover-after = 4 s\n[variant a]\n[variant b]\nprotocol.kind = gossip\nprotocol.mode = pull\n")
     check(means("caught_up")["a"] == 0 and means("caught_up")["b"] >= 4, "pull gossip fetches the four of the downtime")
+
+
+def small_buffer() -> None:
+    """The outage spans the 70 publications from 2 s to 8.9 s."""
+    study = ("[scenario]\nreplications = 2\n[network]\nlatency = 10 ms\n[overlay]\nkind = star\nnodes = 6\n"
+             "[workload w]\nkind = publish\ninterval = 100 ms\npublications = 100\n[protocol]\nkind = tree\n"
+             "[failure f]\nkind = crash\nnodes = 2\nat = 1.95 s\nrecover-after = 7 s\n"
+             "[variant plain]\n[variant buffered]\nprotocol.recover = yes\n")
+    slow = study.replace("100 ms", "1 s").replace("1.95 s", "19.5 s").replace("7 s", "70 s")
+    has(written(slow), "keeps the last 64", "the set-up shows a default buffer that limits the catch-up")
+    has(text("compare", "out"), "Catch-up.* buffer = 64 .buffered.", "and the answer names it")
+    lacks(written(study), "keeps the last", "but not one that has grown with the rate")
+    lacks(text("compare", "out"), "buffer =", "nor does the answer")
 
 
 def setup() -> None:
@@ -261,6 +274,7 @@ def sockets() -> None:
     lacks(shown, "banyan why", "nor why")
 
 
-for part in variant_lines, lines_without_phrases, transport, catching_up, setup, own_failures, noise, marks, sockets:
+for part in (variant_lines, lines_without_phrases, transport, catching_up, small_buffer, setup, own_failures, noise,
+             marks, sockets):
     part()
 end()

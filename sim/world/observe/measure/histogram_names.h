@@ -16,5 +16,8 @@
  * run with the largest stands for all. */
 #define HISTOGRAM_STORE_NEEDED "store_needed"
 
+/* One value: the size of the store for a catch-up, if an outage has outlasted it and gaps have remained. */
+#define HISTOGRAM_STORE_OUTLASTED "store_outlasted"
+
 /* The value if no safe size is enough. */
 #define STORE_NEEDED_UNSAFE (UINT64_C(1) << 62)
