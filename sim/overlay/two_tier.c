@@ -24,7 +24,8 @@ static const Param params[] = {
       NULL },
     { "core-degree", PARAM_COUNT, FIELD(core_degree), "unlimited", 1, 1e9,
       "number of random neighbors that a core node has in the core; if this and `core` are odd, some have one more; "
-      "unlimited: the core is a complete graph", NULL },
+      "unlimited: the core is a complete graph",
+      NULL },
     { "uplinks", PARAM_COUNT, FIELD(uplinks), "1", 1, 1e9, "number of core nodes to which each client is linked",
       NULL },
     { "attach", PARAM_CHOICE, FIELD(attach), "random", 0, 0,
@@ -139,7 +140,8 @@ KEY_FACTS(params, { "core", KEY_SELECTS_CORE, NULL }, { "uplinks core-degree", K
 KIND_PHRASE(overlay_two_tier, "two tiers" GLOSS(": only the core relays"))
 
 KEY_PHRASES(params, { "core", "{core} core [node/nodes]", NULL },
-            { "core-degree", "each core node has at least {core-degree} random [neighbor/neighbors] in the core", NULL },
+            { "core-degree", "each core node has at least {core-degree} random [neighbor/neighbors] in the core",
+              NULL },
             { "uplinks", "a client has {uplinks} [uplink/uplinks]", NULL },
             { "attach", "it chooses the nearest core nodes", "attach = nearest" },
             { "attach", DETAIL("it chooses its core nodes at random"), NULL })

@@ -33,5 +33,6 @@ void flow_count_held_by_crash(World *world, const World *shard, const Flow *flow
     for (int p = 0; p < PRIORITIES; p++)
         for (const LinkQueued *queued = flow->queues[p].head; queued; queued = queued->next)
             if (queued->body != BODY_GONE)
-                account_add(account, queued->since, HELD_BY_CRASH, node, wire_bytes(world, link_bytes(shard, queued->body)));
+                account_add(account, queued->since, HELD_BY_CRASH, node,
+                            wire_bytes(world, link_bytes(shard, queued->body)));
 }
