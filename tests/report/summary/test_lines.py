@@ -130,7 +130,8 @@ def transport() -> None:
         "so does compare")
     plot_text_has("setup", "over connections.*datagrams", "the set-up of the figures has the difference")
     shown = case("hidden-transport", "--replications", 2, "--set", "protocol.over=connection")
-    check(set(means("delivery_ratio").values()) == {1} and RESENDING not in joined(shown), "connections for all end the difference", shown)
+    check(set(means("delivery_ratio").values()) == {1} and RESENDING not in joined(shown),
+          "connections for all end the difference", shown)
     has(shown, "Protocol over connections", "a shared transport is in the set-up")
 
     has(case("headers-for-one-variant", "--replications", 1), "(?i)HyParView.* over connections",
