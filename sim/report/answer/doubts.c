@@ -15,6 +15,7 @@ struct Doubts {
     GArray *list; /* Doubted */
     bool lacks_runs;
     bool has_bound; /* a verdict rests on a lower bound */
+    bool lacks_windows;
 };
 
 static Doubted *doubted_of(Doubts *doubts, const char *what)
@@ -35,6 +36,16 @@ void doubts_add(Doubts *doubts, const char *what, const char *line)
     doubts->lacks_runs = true;
 }
 
+static void note_cause(Doubts *doubts, const GoalRow *open)
+{
+    if (open->lacks_windows)
+        doubts->lacks_windows = true;
+    else if (open->rests_on_bound)
+        doubts->has_bound = true;
+    else
+        doubts->lacks_runs = true;
+}
+
 static void add_verdicts(Doubts *doubts, const Study *study, const Series *series)
 {
     g_autofree bool *is_open = g_new0(bool, series->rows->len);
@@ -44,7 +55,7 @@ static void add_verdicts(Doubts *doubts, const Study *study, const Series *serie
         is_open[i] = !goal_row(study->samples, row)->is_proven;
         has_any |= is_open[i];
         if (is_open[i])
-            *(goal_row(study->samples, row)->rests_on_bound ? &doubts->has_bound : &doubts->lacks_runs) = true;
+            note_cause(doubts, goal_row(study->samples, row));
     }
     if (has_any && goals_form_table(study->samples))
         (void)doubted_of(doubts, "some verdicts on the goals"); /* the table says which */
@@ -79,8 +90,9 @@ static void state(Doubts *doubts, Document *document, const char *remedy)
     }
 
     if (text->len)
-        document_line(document, "Not proven: %s.%s%s", text->str, remedy,
-                      doubts->has_bound ? " A value with > needs a longer run." : "");
+        document_line(document, "Not proven: %s.%s%s%s", text->str, remedy,
+                      doubts->has_bound ? " A value with > needs a longer run." : "",
+                      doubts->lacks_windows ? " The runs lack the worst window; repeat them with run --update." : "");
     g_array_unref(doubts->list);
     g_free(doubts);
 }

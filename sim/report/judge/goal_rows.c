@@ -59,7 +59,8 @@ static GoalRow judge_goal(const Expect *goal, guint index, const Samples *sample
     if (!verdict.holds)
         outcome = expectation_holds(&verdict.goal, verdict.judged.value) ? OUTCOME_UNENDED : OUTCOME_MISSED;
     return (GoalRow){ outcome, judgement.is_proven, verdict.holds ? 0 : index,
-                      .rests_on_bound = judgement.rests_on_bound };
+                      .rests_on_bound = judgement.rests_on_bound,
+                      .lacks_windows = judgement.doubt == DOUBT_NO_WINDOWS };
 }
 
 static bool is_miss(const GoalRow *row)
@@ -77,6 +78,7 @@ static GoalRow combine(GoalRow first, GoalRow second)
     if (!is_miss(&worse))
         worse.is_proven = first.is_proven && second.is_proven;
     worse.rests_on_bound |= !is_miss(&worse) && (first.rests_on_bound || second.rests_on_bound);
+    worse.lacks_windows = first.lacks_windows || second.lacks_windows;
     return worse;
 }
 

@@ -20,6 +20,7 @@ typedef struct GoalRow {
     guint goal; /* index among the goals of that with this outcome; 0 for OUTCOME_MET and OUTCOME_MET_SO_FAR */
     bool omits_publications; /* the goals are met, and goal_omits_publications() holds for one */
     bool rests_on_bound;     /* as in Judgement, for some goal */
+    bool lacks_windows;      /* some goal has DOUBT_NO_WINDOWS */
 } GoalRow;
 
 /* A variant has the last of the verdicts on its cases. */

@@ -100,8 +100,8 @@ def earlier_results():
         db.execute("UPDATE meta SET value = '2.1.0' WHERE key = 'version'")
 
     done = banyan("compare", "out")
-    check(done.returncode == 0 and "run --update" in " ".join((done.stdout + done.stderr).split()),
-          "runs of 2.1.0 cannot prove a goal that needs a window", done.stdout + done.stderr)
+    check(done.returncode == 0 and "run --update" in " ".join(done.stdout.split()) and
+          "--replications" not in done.stdout, "runs of 2.1.0 cannot prove a goal that needs a window", done)
 
 
 ratios()
