@@ -111,7 +111,7 @@ says "$crash;[sweep];nodes = 10, 20" "mean 'overlay.nodes'?"
 says "$crash;${crash/ c]/ d]};[sweep];failure.fraction = 10 %, 20 %" "'failure.c.fraction' or 'failure.d.fraction'"
 says '[variant v];protocol = epidemic' "mean 'protocol.kind'" "mean 'gossip'"
 says '[network];latency = 1 ms;loss-burst = 4;clusters = 3' 'loss = gilbert-elliott' "mean 'sites'"
-says '[failure f];kind = crash;count = 2;stagger = 1 s' 'at = uniform'
+says '[failure f];kind = crash;count = 2;spread = 1 s' 'at = uniform'
 says '[expect e];metric = reliability;op = >=;value = 0.9' "mean 'delivery_ratio'" "mean 'ge'"
 
 shows 0 '^ *delivery_ratio, a metric' "explain finds a metric by its words" "$BANYAN" explain 'delivery ratio'
