@@ -120,6 +120,7 @@ def failures():
     yield Feature("standby, flood: nodes", 5000, partial(multicast, more=standby))
     yield Feature("standby, repaired tree: nodes", 2000,
                   partial(multicast, overlay=TREE, protocol="tree;repair=grandparent", more=standby))
+    yield Feature("extra links: nodes", 20000, partial(multicast, overlay=f"{TREE};extra-links=100 %"))
     yield Feature("one-way cut: nodes", 5000,
                   lambda size: multicast(size, more=f"[failure f];kind=link-cut;at=1 s;"
                                                     f"links=0..{size // 2}->{size // 2 + 1}..{size - 1}"))
