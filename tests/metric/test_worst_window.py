@@ -187,7 +187,7 @@ def headline():
 
 def healing():
     """Both trees lose the same in the worst second."""
-    study = TREE + CRASH + "at = 50 s; [scenario] worst-window = 2 s; replications = 2; " \
+    study = TREE + CRASH + "at = 50 s; [scenario] worst-window = 2 s; replications = 10; " \
         "[workload w] interval = 400 ms; publications = 250; [variant plain]; [variant other] protocol.repair = "
     for repair, is_named in ("grandparent", True), ("none", False):
         run(scenario(study + repair), "-j", 1)
