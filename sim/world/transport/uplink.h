@@ -9,8 +9,8 @@
 #include "world/transport/access.h"
 
 /* Sets Access.foresees if the uplinks of this run need no events.  `steady` is true if nothing but partitions and
- * [network] loss and jitter affects messages between the nodes.  Returns true if, in addition, there are no other
- * queues.  A message that would leave after `horizon` stays in its queue. */
+ * [network] loss and jitter affects messages between the nodes, and no module needs their order in time.  Returns true
+ * if, in addition, there are no other queues.  A message that would leave after `horizon` stays in its queue. */
 bool uplinks_foresee(World *world, bool steady, SimTime horizon);
 
 /* True if the fate of a message has been computed that has not left the uplink of this node yet. */

@@ -7,6 +7,8 @@
 #include "run_text.h"
 
 #define MESH "random-regular\ndegree = 6"
+/* With equal rates, many copies leave at the same instant. */
+#define SITES "sites = 3\nupload = 1 Mbit/s\n"
 #define CHURN \
     "[failure churn]\nkind = churn\nsession = exponential(4 s)\nspare = source\ndowntime = exponential(500 ms)\n"
 
@@ -27,15 +29,19 @@ static const struct {
     { "jitter_in_order", "", "jitter = exponential(30 ms)\nreorder = no\n", "" },
     { "bucket_and_downlink", "", "rate = 1 Mbit/s\nburst = 10 kB\ndownload = 2 Mbit/s\n", "" },
     { "departures", "", "", "graceful = 50 %\n" },
+    { "no_latency_within_sites", "", SITES, "" },
+    { "sites_with_loss", "", SITES "loss = 10 %\n", "graceful = 50 %\n" },
+    { "sites_in_order", "", SITES "jitter = uniform(0 ns, 1 ns)\nreorder = no\n", "" },
 };
 
 static char *rows_of(size_t kind, size_t number, const char *queue, uint32_t threads)
 {
     g_autofree char *text = g_strdup_printf(
         "[scenario]\nduration = 5 s\n%s[network]\nlatency = uniform(10 ms, 50 ms)\n"
-        "upload = uniform(200 kbit/s, 2 Mbit/s)\n%s%s[overlay]\nkind = %s\nnodes = 130\n[protocol]\nkind = %s\n"
+        "%s%s%s[overlay]\nkind = %s\nnodes = 130\n[protocol]\nkind = %s\n"
         "[workload w]\nkind = publish\npublications = 40\nstart = 1 s\ninterval = 100 ms\nsize = 2 kB\n" CHURN "%s",
-        cases[number].scenario, cases[number].network, queue, kinds[kind].overlay, kinds[kind].protocol,
+        cases[number].scenario, strstr(cases[number].network, "upload") ? "" : "upload = uniform(200 kbit/s, 2 Mbit/s)\n",
+        cases[number].network, queue, kinds[kind].overlay, kinds[kind].protocol,
         cases[number].churn);
     g_autoptr(RunResult) result = run_threads(text, 0, threads);
     g_assert_cmpfloat(metric_value(result, "dropped_node_down"), >, 0);
