@@ -85,11 +85,25 @@ def test_cost_of_connections():
         return star(10).replace("kind = flood", f"kind = flood\nover = {transport}") + f"size = {size}\n"
 
     # A run has 10,000 events, 9,990 of them messages.  Those of 6,516,000 B have 100 pieces each, so that a run costs
-    # 20,000 + 3 * (10,000 + 99 * 9,990) = 3,017,030.  Twenty of these are just too many, but not with 99 pieces.
+    # 20,300 + 3 * (10,000 + 99 * 9,990) = 3,017,330.  Twenty of these are just too many, but not with 99 pieces.
     equal(counts(run(write("s.ini", over("connection", "6516000 B")))), [10], "each piece on a connection has a cost")
     equal(counts(run(write("s.ini", over("connection", "6450840 B")))), [20], "of three events")
     capped = over("datagram", "6516000 B").replace("[network]", "replications-max = 30\n[network]")
     equal(counts(run(write("s.ini", capped))), [30], "a datagram has no pieces")
+
+
+def test_cost_of_counting():
+    # With two nodes, a publication costs 2 events and 30.  400 runs fit if each has at most 130,000 / 32 = 4,062.
+    for publications, expected in (4062, 400), (4063, 200):
+        pair = star(publications).replace("nodes = 1000", "nodes = 2")
+        equal(chosen(write("s.ini", pair), "--fresh", "--set=scenario.replications-max=201"), min(expected, 201),
+              f"each of {publications} publications has a cost")
+
+    # With a set, a publication costs 1,000 + 30 + 6 * 999 = 7,024, and 100 runs fit up to 580,000 / 7,024 = 82.
+    for members in "1..9", "all":
+        with_set = star(83, "replications-max = 51\n") + f"[nodes some]\nmembers = {members}\n"
+        equal(chosen(write("s.ini", with_set), "--fresh"), 50, f"a delivery costs more with the set {members}")
+    equal(chosen(write("s.ini", with_set), "--fresh", "--set=workload.news.publications=82"), 51, "exactly six events")
 
 
 def test_events_that_results_omit():
@@ -262,8 +276,8 @@ def test_joined_files():
               [expected] * 2, f"joined files take the larger of 30 chosen and {written} written")
 
 
-for test in (test_budget, test_default, test_cost_of_connections, test_events_that_results_omit, test_equals_its_number,
-             test_results_of_earlier_versions,
+for test in (test_budget, test_default, test_cost_of_connections, test_cost_of_counting,
+             test_events_that_results_omit, test_equals_its_number, test_results_of_earlier_versions,
              test_failed_runs, test_missing_runs, test_fewer_runs_leave_the_figures, test_edit_changes_the_number,
              test_explanations_of_many_runs, test_interruptions, test_with_other_keys, test_joined_files):
     os.mkdir(test.__name__)

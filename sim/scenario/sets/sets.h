@@ -10,6 +10,9 @@
 enum { SETS_MOST = 63 }; /* a run needs one more bit, for the nodes in no set */
 enum { PARTS_MOST = 1000 };
 #define SET_OTHERS "others" /* the name of the nodes in no set, apart from the tiers */
+
+/* Every run with sets of nodes has this metric, also if no node is left for it.  No other run has it. */
+#define METRIC_OF_RUNS_WITH_SETS "deliveries[nodes." SET_OTHERS "]"
 #define SET_SIZE_UNKNOWN UINT32_MAX
 
 typedef enum { TIER_NONE, TIER_CORE, TIER_CLIENTS } Tier;
