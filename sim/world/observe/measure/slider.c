@@ -95,7 +95,8 @@ static uint32_t suspect_words(const Slider *slider)
 
 static void counts_empty(Counts *counts)
 {
-    *counts = (Counts){ .latency = { .buckets = counts->latency.buckets, .room = counts->latency.room } };
+    sparse_histogram_empty(&counts->latency);
+    *counts = (Counts){ .latency = counts->latency };
 }
 
 static StepCounts *step_counts_take(Slider *slider)
