@@ -36,8 +36,8 @@ typedef struct {
     GHashTable *by_real_path;
     GArray *lines; /* of SourceLine.  In `merged`, the line of a section or entry is an index in this array */
     Ini *merged;
-    GPtrArray *text; /* the lines (char *) that are written */
-    LineMap *map;    /* their origins */
+    GPtrArray *text;     /* the lines (char *) that are written */
+    LineMap *map;        /* their origins */
     GHashTable *by_line; /* the SourceFile of each written line, by its number */
 } Inclusion;
 
@@ -250,11 +250,13 @@ bool include_read(const char *path, const char *variable, char **bytes, gsize *l
     if (!file_read(from && *from ? from : path, bytes, length, error))
         return false;
 
-    g_auto(Inclusion) inclusion = {
-        g_ptr_array_new_with_free_func(source_file_free), g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL),
-        g_array_new(FALSE, FALSE, sizeof(SourceLine)),    ini_new(),
-        g_ptr_array_new_with_free_func(g_free),           line_map_new(), g_hash_table_new(NULL, NULL)
-    };
+    g_auto(Inclusion) inclusion = { g_ptr_array_new_with_free_func(source_file_free),
+                                    g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL),
+                                    g_array_new(FALSE, FALSE, sizeof(SourceLine)),
+                                    ini_new(),
+                                    g_ptr_array_new_with_free_func(g_free),
+                                    line_map_new(),
+                                    g_hash_table_new(NULL, NULL) };
     SourceFile *scenario = file_parse(&inclusion, path, *bytes, *length);
     if (!include_of(scenario))
         return true;

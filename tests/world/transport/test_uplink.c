@@ -40,9 +40,9 @@ static char *rows_of(size_t kind, size_t number, const char *queue, uint32_t thr
         "[scenario]\nduration = 5 s\n%s[network]\nlatency = uniform(10 ms, 50 ms)\n"
         "%s%s%s[overlay]\nkind = %s\nnodes = 130\n[protocol]\nkind = %s\n"
         "[workload w]\nkind = publish\npublications = 40\nstart = 1 s\ninterval = 100 ms\nsize = 2 kB\n" CHURN "%s",
-        cases[number].scenario, strstr(cases[number].network, "upload") ? "" : "upload = uniform(200 kbit/s, 2 Mbit/s)\n",
-        cases[number].network, queue, kinds[kind].overlay, kinds[kind].protocol,
-        cases[number].churn);
+        cases[number].scenario,
+        strstr(cases[number].network, "upload") ? "" : "upload = uniform(200 kbit/s, 2 Mbit/s)\n",
+        cases[number].network, queue, kinds[kind].overlay, kinds[kind].protocol, cases[number].churn);
     g_autoptr(RunResult) result = run_threads(text, 0, threads);
     g_assert_cmpfloat(metric_value(result, "dropped_node_down"), >, 0);
     g_assert_cmpfloat(metric_value(result, "dropped_queue_full"), ==, 0);
