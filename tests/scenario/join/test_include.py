@@ -87,7 +87,8 @@ for directory, latency in ("near", 3), ("far", 40):
 simulate(write("two.ini", "[scenario]\nreplications = 1\ninclude = right.ini, near/variant.ini, far/variant.ini\n"
                "[overlay]\nkind = chain\nnodes = 2\n"))
 equal(query("results/two")("SELECT variant, value FROM run JOIN metric ON run = id WHERE name = 'latency_mean_ms' "
-                           "ORDER BY 2"), [("near", 3), ("far", 40)], "the same path means another file in each directory")
+                           "ORDER BY 2"), [("near", 3), ("far", 40)],
+      "the same path means another file in each directory")
 
 # ---- errors
 write("shared/fleet.ini", FLEET.replace("publications = 5", "publications = many"))
