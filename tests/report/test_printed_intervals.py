@@ -98,7 +98,7 @@ def false_positives():
     found = estimate("false_suspicions")
     shown = screen()
     highs = [float(high.replace(",", "")) for high in re.findall(r"\d to (\d[\d,]*\.?\d*)", shown)]
-    check(any(0 <= high - found["ci95"][1] < 1 for high in highs), "false positives have their interval", shown)
+    check(any(0 <= high - found["max"] < 1 for high in highs), "false positives have the range of their runs", shown)
     check("wrongly" in shown, "and the number of their victims", shown)
 
 
@@ -123,7 +123,7 @@ def runs_for_goals():
         check(advised == [str(math.ceil(EVENTS / 89 / (1 - goal)))], f"the runs that {goal} needs", shown)
 
     shown = screen("--replications", advised[0])
-    check(" met (" in shown and "not met" not in shown and "not proven" not in shown.lower(),
+    check(" met " in shown and " missed " not in shown.partition("Next:")[0] and "not proven" not in shown.lower(),
           "so many runs prove the goal", shown)
 
 

@@ -26,7 +26,7 @@ said = screen(STREAM + CRASH + "[expect g] metric = latency_p99_ms; op = le; val
               "[variant receiver] [variant all] failure.f.nodes = 1..4; ")
 equal(said.count('"g" leaves out'), 1, "an expectation without a verdict for each row gets a sentence")
 
-said = screen(STREAM + "[expect g] metric = within(100 ms); op = ge; value = 99 %; ")
+said = screen(STREAM + "[expect g] metric = within(100 ms); op = ge; value = 99 %; [sweep] overlay.nodes = 5, 6; ")
 equal(said.count('The goal is at least 99 % for "delivered within 100 ms'), 1, "a share in time takes no article")
 
 for metric, op, value in ("delivery_ratio", "ge", "99 %"), ("latency_p99_ms", "le", "100 ms"):

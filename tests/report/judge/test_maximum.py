@@ -27,7 +27,7 @@ check(goal_holds("percentile(99.9 %)", maxima["max"] + 1e-6),
 
 goal = "[expect e]; metric = latency_max_ms; op = le; value = 100 ms"
 said = " ".join(banyan("run", scenario("uniform(10 ms, 100 ms)", STAR, goal), "-j", 1).stdout.split())
-check("at most 100 ms (all runs)" in said, "the goal says why its value is not the mean in the table", said)
+check("(all runs) at most 100 ms" in said, "the goal says why its value is not the mean in the table", said)
 
 # Three of the 11 receivers are reached after 33.3, 66.6 and 99.9 ms.  The histogram cannot tell the last from 100 ms.
 chain = scenario("33.3 ms", "kind = chain; nodes = 12")

@@ -25,11 +25,11 @@ says quoted-row ' 10 % tree .* 20 % tree 37\.4 .* 30 % .* 40 % .* 50 % .* 60 % t
 write '[scenario]' 'replications = 2' '[overlay]' 'kind = chain' 'nodes = 11' '[protocol]' 'kind = flood' '[variant a]' \
     '[variant b]' 'overlay.kind = complete' '[sweep]' 'network.loss = 0 % .. 40 % step 1 %'
 shows 0 ' 0 % a .* 40 % a .* 60 of 82' "a long sweep is thinned, and keeps both ends" joined run s.ini -j 1 --fresh
-says five-metrics 'maximum .*duplicates .* [0-9].*\(%\).* median ' "the metrics of answer precede the main table"
+says five-metrics 'maximum .*duplicates .* [0-9].*\(%\).* median ' "the metrics of answer precede the main table" --details
 says runs-without-value '[0-9]\* .* \* [^*]* [0-9] of the 10 runs ' "runs without a value are marked"
 
 # ---- marks ----
-says deadline 'deadline .*stalled 9[12]\.[0-9] [^*]*\* 80\.0\* .*\* ' "a p99 says which deliveries it covers"
+says deadline 'deadline .*stalled 9[12]\.[0-9] [^*]*\* 80\.0\* .*\* ' "a p99 says which deliveries it covers" --details
 has ' far .* healthy 100\.0 .* stalled( [0-9.]+)* 0\.0 ' "a node set that the mean hides has a column"
 shows 0 'deadline [a-z ]*500 ms' "the set-up follows --set" joined run "$cases/deadline.ini" --fresh --set scenario.deadline=500ms
 says cut-off ' >9\.6[0-9]\*.* > ' "a latency that the end has cut is a lower bound"
@@ -65,7 +65,8 @@ for format in latex markdown; do
 done
 
 # ---- too few runs ----
-says rare-crash ' 300\. .* 100\.0 ' "the line comes before the bad run" --seed 7 --strict --set scenario.first-replication=0
+says rare-crash ' 300\. .* 100\.0 ' "the line comes before the bad run" --seed 7 --strict --details \
+    --set scenario.first-replication=0
 says rare-crash '' "with so many runs" --seed 7 --replications 300 --format none
 lacks replications "it is gone"
 stored rare-crash latency_p99_ms 'runs == 300 && low < 360 && 360 < high' "and the interval holds the true value"

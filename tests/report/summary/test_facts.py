@@ -79,7 +79,7 @@ def failure_tables():
               [100, round(700 / 18, 6), 100], "the figure has the same phases")
 
     has(case("gap-favours-dead-tree", "--set", "scenario.answer=delivery_gap_max_ms, repair_ms"),
-        r"static >2\.00 not measured recover [23]\.\d\d (\S+ to \S+|\D+) [23]\.\d\d ",
+        r"static .*? >2\.00 not measured recover .*? [23]\.\d\d (\S+ to \S+|\D+) [23]\.\d\d ",
         "answer shows the gap and the time to repair")
 
 
