@@ -251,7 +251,7 @@ def marks() -> None:
     case("p99-contradicts-cdf", "--replications", 4, "--set", "overlay.nodes=60")
     plot_text_has("spread.caption", "all expected deliveries.* all 4 runs", "the CDF says why it differs")
     if CAN_PLOT:
-        has(Path("out/plots/summary.table.md").read_text().replace("|", ""), r"mesh 100.0 [\d.]+ to 100 \d+ \d+",
+        has(Path("out/plots/summary.table.md").read_text().replace("|", ""), r"mesh 100.0 same in all runs \d+ \d+",
             "the exported table has both percentiles")
 
     early, _ = warnings_on_repair()
