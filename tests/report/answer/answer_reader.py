@@ -56,7 +56,7 @@ def block_of(title, lines, text):
 def read(document):
     """`text` has all that follows the table.  Each line ends with those doubts of the last sentence that concern it."""
     end = document.rpartition("|\n")[2]
-    answer = Answer(markdown_tables(document)[-1], [], [], {}, markdown_text(end))
+    answer = Answer(markdown_tables(document.rpartition("**Goals")[0] or document)[-1], [], [], {}, markdown_text(end))
     paragraphs = end.strip().split("\n\n")
     for before, paragraph in zip(["", *paragraphs], paragraphs):
         title, words = markdown_text(before), markdown_text(paragraph)

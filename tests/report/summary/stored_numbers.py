@@ -27,9 +27,15 @@ def stored_rows(directory="r"):
     """The metrics of each variant and sweep point, in the order of the tables."""
     points = {}
     with open(f"{directory}/summary.csv", newline="") as file:
-        for row in csv.DictReader(file):
-            if row["mean"]:
-                points.setdefault(row["point"], {}).setdefault(row["variant"], {})[row["metric"]] = row
+        rows = [row for row in csv.DictReader(file) if row["mean"]]
+
+    # With few runs, tables show their range.
+    has_few_runs = max((int(row["n"]) for row in rows), default=0) < 5
+    for row in rows:
+        if has_few_runs and int(row["n"]) > 1:
+            ends = [float(row[key]) for key in ("min", "max", "mean")]
+            row["ci_low"], row["ci_high"] = repr(min(ends)), repr(max(ends))
+        points.setdefault(row["point"], {}).setdefault(row["variant"], {})[row["metric"]] = row
     return [row for variants in points.values() for row in variants.values()]
 
 
