@@ -31,7 +31,8 @@ for keys in "count = 8", "probability = 70 %", "nodes = random(8)", "nodes = nod
     check(sorted(nodes) == order(f"{ROLLING}stagger = 0 s; {keys}{LONG}"), "and are the same as without stagger")
 check(order(ROLLING + "count = 8" + LONG)[:3] == order(ROLLING + "count = 3" + LONG), "more begin with the same")
 
-for protocol in "kind = flood", "kind = tree; repair = grandparent; recover = yes", "kind = plumtree; over = connection":
+for protocol in ("kind = flood", "kind = tree; repair = grandparent; recover = yes",
+                 "kind = plumtree; over = connection"):
     common = f"[workload w] publications = 50; interval = 200 ms; [protocol] {protocol}; "
     single = "".join(f"[failure f{node}] kind = crash; nodes = {node}; at = {at} s; recover-after = 3 s; "
                      for node, at in ((7, 1), (2, 3), (5, 5)))
