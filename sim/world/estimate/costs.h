@@ -9,7 +9,7 @@
 
 /* Returns the cost of planning and evaluating publications, and of counting deliveries for the sets of nodes, in such
  * events.  `check` and `replications = auto` both add it to the cost of the messages. */
-double counting_cost(double publications, double deliveries, bool has_sets);
+double counting_cost(double publications, double set_deliveries);
 
 /* The time for each message that Protocol.copies() predicts, with the timers that it causes and without its delivery. */
 typedef struct {
