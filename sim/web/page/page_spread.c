@@ -8,7 +8,8 @@
  *
  * Nodes are indices from 0.  `at` (time of the delivery) and `by` (sender) are -1 for a node that was not reached.
  * `late` lists the nodes whose first copy came after the deadline.  `before`: no failure had begun yet.
- * `standby`: the source had taken the stream over.
+ * `standby`: the source had taken the stream over.  `unsent`: it was down.
+ * `number` names the publication, and `due` is its time in ms.
  * `later` of the nodes in `down` crashed after the publication was made.
  * `aside` lists the nodes that are not members; with `unsure`, some of them are members that were cut off.
  * Those that relay the publication have `at` and `by`, too.
@@ -105,7 +106,8 @@ static double time_of(const PictureNode *node)
 
 static void add_spread(JsonBuilder *json, const Picture *picture, guint world)
 {
-    json_add(json, "{ world: %d, at: [", world);
+    json_add(json, "{ world: %d, number: %t, due: %f, unsent: %d, at: [", world, picture->number,
+             1000 * picture->published, picture->unpublished);
     for (guint i = 0; i < picture->nodes; i++) {
         double time = time_of(&picture->node[i]);
         json_add(json, "%t", i == picture->source ? 0 : time < 1e12 ? (gint64)llround(1000 * time) : -1);

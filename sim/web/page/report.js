@@ -158,12 +158,15 @@ function showOverlays() {
         times: overlay.receivers.map((n) => overlay.at[n]) })), end);
     timeline.go(end);
     const ringed = kind !== "single" && data.runs > 1 && data.drawn[indexOf(lines[0], state.place)] >= 0;
-    const origin = ringed ? "The run ringed in the figure." : "One publication of one run.";
-    const standby = shown.find(({ line }) => data.spreads[indexOf(line, state.place)].standby);
+    const origin = ringed ? "The run ringed in the figure." : "One run.";
+    const spreadOf = ({ line }) => data.spreads[indexOf(line, state.place)];
+    const standby = shown.find((panel) => spreadOf(panel).standby), silent = shown.filter((panel) => spreadOf(panel).unsent);
+    const publications = [...new Set(shown.map(spreadOf).map(({ number, due }) => `${number} (at ${duration(due)})`))];
     $(".replay").hidden = !shown.length;
     $("#run-note").textContent = (axis && kind === "sweep" ? `${axis.heading}: ${axis.texts[state.place]}. ` : "")
-        + (shown.length ? origin : "There is no recorded publication to replay.")
-        + (shown.some(({ line }) => data.spreads[indexOf(line, state.place)].before) ? " It was sent before the failure." : "")
+        + (shown.length ? `${origin} Publication ${publications.join(" and ")}.` : "There is no recorded publication to replay.")
+        + (shown.some((panel) => spreadOf(panel).before) ? " It was sent before the failure." : "")
+        + (silent.length ? ` The source was down${silent.length < shown.length ? ` in ${silent[0].line.name}` : ""}, so nothing was sent.` : "")
         + (standby ? ` The standby ${standby.overlay.name(standby.overlay.source)} publishes it.` : "")
         + (world && world.of > world.nodes ? ` The ${group(world.nodes)} nodes nearest to the source, of ${group(world.of)}.` : "");
 }
@@ -183,7 +186,7 @@ function ask(node, from) {
     const words = [];
     const when = (o) => o.late.includes(o.hover) ? "too late" : o.at[o.hover] < 0 ? "not reached" : `after ${duration(o.at[o.hover])}`;
     const reasons = from.why ? from.story(node) : ["banyan why tells the reason"];
-    if (node === source) words.push("publishes");
+    if (node === source) words.push(down.has(node) ? "the source, which is down" : "publishes");
     else if (down.has(node)) words.push("down");
     else if (from.aside.has(node)) words.push(from.asideWords, ...at[node] < 0 ? [] : [`gets a copy ${when(from)}`]);
     else if (from.late.includes(node)) words.push("too late", ...reasons);
@@ -317,6 +320,17 @@ document.addEventListener("keydown", (event) => {
 /* Prints the figures as they are on the screen, but smaller, because they cannot be drawn again for the width of the
  * paper. */
 const PAPER = 700, screenStyles = new Map();
+
+/* Paper cannot scroll, so a wide table turns its headings, and then gets smaller.  Its font is already smaller in print
+ * than on the screen. */
+function fitToPaper(table) {
+    const FONT_IN_PRINT = 12 / 14, LEGIBLE = 0.75, fit = () => Math.min(1, PAPER / (FONT_IN_PRINT * table.offsetWidth));
+    screenStyles.set(table, table.style.cssText);
+    table.style.width = "min-content";
+    if (fit() < LEGIBLE) table.style.setProperty("--heading", "vertical-rl");
+    Object.assign(table.style, { zoom: fit(), width: "" });
+}
+
 addEventListener("beforeprint", () => {
     const figures = [...document.querySelectorAll("#stage, .first > *, .pair, .chart, .canvas")];
     const sizes = figures.map((e) => {
@@ -326,5 +340,6 @@ addEventListener("beforeprint", () => {
     });
     figures.forEach((e, i) => { screenStyles.set(e, e.style.cssText), Object.assign(e.style, sizes[i]); });
     for (const details of document.querySelectorAll("section > details")) details.open = true;
+    for (const table of document.querySelectorAll(".scroll > table")) fitToPaper(table);
 });
 addEventListener("afterprint", () => { for (const [e, text] of screenStyles) e.style.cssText = text; });

@@ -105,12 +105,23 @@ function addChartSaving(figure, title) {
     addSaving(figure, name, imageWays(name, () => onPaper(() => chartPicture(figure, title))));
 }
 
-/* Returns the cells of a table with tabs between them.  Each column of a wide cell repeats its text.  A text that a
- * spreadsheet would calculate gets an apostrophe. */
-function tableText(table) {
-    const textOf = (cell) => cell.textContent.replace(/\s+/g, " ").trim().replace(/^(?=[=@"]|[+-](?![\d.,]*( |$)))/, "'");
-    const lineOf = (row) => [...row.cells].flatMap((cell) => Array(cell.colSpan).fill(textOf(cell))).join("\t");
-    return [...table.rows].map((row) => `${lineOf(row)}\n`).join("");
+/* A text that a spreadsheet would calculate gets an apostrophe. */
+const fieldOf = (element) => element.textContent.replace(/\s+/g, " ").trim().replace(/^(?=[=@"]|[+-](?![\d.,]*( |$)))/, "'");
+
+/* Returns the cells of a figure's table with tabs between them, and then its notes.  Each column of a wide cell repeats
+ * its text, and so does each row of a high one. */
+function tableText(figure) {
+    const { rows } = $("table", figure), grid = [...rows].map(() => []);
+    for (const [top, row] of [...rows].entries())
+        for (const cell of row.cells) {
+            let left = 0;
+            while (left in grid[top]) left++;
+            for (const line of grid.slice(top, top + cell.rowSpan))
+                for (let i = 0; i < cell.colSpan; i++) line[left + i] = fieldOf(cell);
+        }
+
+    const notes = [...figure.querySelectorAll(".note")].map(fieldOf);
+    return [...grid.map((line) => line.join("\t")), ...notes.length ? ["", ...notes] : []].map((line) => `${line}\n`).join("");
 }
 
 for (const figure of document.querySelectorAll("figure[data-name]")) {
@@ -121,7 +132,7 @@ for (const figure of document.querySelectorAll("figure[data-name]")) {
 }
 
 for (const figure of document.querySelectorAll("figure.table")) {
-    const name = figure.id || "table", text = () => tableText($("table", figure));
+    const name = figure.id || "table", text = () => tableText(figure);
     const copy = { Copy: ({ target }) => navigator.clipboard.writeText(text()).then(() => { target.textContent = "Copied"; }) };
     addSaving(figure, name, { ...navigator.clipboard && copy, data: () => saveData(name, text()) }, "Copy or save");
 }

@@ -108,7 +108,7 @@ async function senders() {
     result(/caller/.test(label) && values.every((value) => answer.includes(value)), "the chart has the numbers of one sender", [label, values, answer]);
 }
 
-/* The cut between two sites costs the tree the 32 nodes of one site, of 95 receivers. */
+/* The cut between two sites costs the tree the 32 nodes of one site, of 95 receivers, for 75 % of the stream. */
 async function racks() {
     await open(path.join(scenarios, "racks.ini"));
     const share = await browser.run("return metric.cells[2][0]");
@@ -116,9 +116,9 @@ async function racks() {
 
     const causes = await saved(`figure[data-name=why] [aria-label$=data]`), rows = causes.trim().split("\n").map((line) => line.split("\t"));
     const missed = rows.filter(([variant]) => variant === "tree").reduce((sum, row) => sum + Number(row[2]), 0);
-    result(rows.every((row) => row.length === 3) && Math.abs(missed - 100 * 32 / 95) < .01, "the data of the causes are variant, cause and share", causes);
+    result(rows.every((row) => row.length === 3) && Math.abs(missed - 75 * 32 / 95) < .01, "the data of the causes are variant, cause and share", causes);
 
-    const table = await saved("#section-results .table [aria-label$=data]"), lines = table.trimEnd().split("\n").map((line) => line.split("\t"));
+    const table = await saved("#section-results .table [aria-label$=data]"), lines = table.split("\n\n")[0].trimEnd().split("\n").map((line) => line.split("\t"));
     result(lines.some((cells) => cells.includes("tree") && cells.includes("66.3")) && new Set(lines.slice(0, -1).map((cells) => cells.length)).size === 1,
         "a table can be saved", table);
     const copied = await browser.run(`let text; navigator.clipboard.writeText = async (own) => { text = own; };
@@ -137,10 +137,66 @@ async function racks() {
     result(await browser.run("return state.place === 0") && await browser.comes("wide.scrollLeft > 0"), "an arrow key scrolls a wide table", "");
 }
 
+/* Eight sites give a table of 17 columns, with two rows of headings. */
+const WIDE = `[network]
+latency = 10 ms
+sites = 8
+[overlay]
+kind = random-regular
+nodes = 40
+degree = 4
+[nodes datacentre]
+members = each(sites)
+[workload news]
+kind = publish
+[failure outage]
+kind = crash
+fraction = 20 %
+[variant tree]
+protocol.kind = tree
+[variant mesh]
+protocol.kind = flood
+`;
+
+/* The text that the screen shows in each row of a table, above or below each cell of its last row. */
+const AS_SEEN = `const middle = (box, from, size) => box[from] + box[size] / 2, cells = [...table.querySelectorAll("th, td")];
+    return [...table.rows].map((row) => [...[...table.rows].at(-1).cells].map((column) => {
+        const x = middle(column.getBoundingClientRect(), "x", "width"), y = middle(row.getBoundingClientRect(), "y", "height");
+        const covers = ({ left, right, top, bottom }) => left <= x && x <= right && top <= y && y <= bottom;
+        return cells.find((cell) => covers(cell.getBoundingClientRect())).textContent.replace(/\\s+/g, " ").trim();
+    }).join("\\t")).join("\\n")`;
+
+async function wideTables() {
+    fs.writeFileSync(path.join(directory, "wide.ini"), WIDE);
+    await open(path.join(directory, "wide.ini"));
+    const tables = await browser.run(`for (const details of document.querySelectorAll("section > details")) details.open = true;
+        return [...document.querySelectorAll("figure.table")].map((figure) => ({ saved: tableText(figure),
+            seen: ((table) => { ${AS_SEEN} })($("table", figure)), note: $(".note", figure)?.textContent.replace(/\\s+/g, " ").trim() ?? "",
+            isHigh: !!$("[rowspan]", figure) }))`);
+    const wrong = tables.filter(({ saved, seen, note }) => !saved.replaceAll("\t'", "\t").startsWith(seen) || !saved.includes(note));
+    result(!wrong.length && tables.some((table) => table.isHigh && table.note),
+        "a copied heading stands above its column, and the notes follow", JSON.stringify(wrong));
+
+    const ends = await browser.run(`return [...document.querySelectorAll("figure.table table")].map((table, i) =>
+        [...[...table.rows].at(-1).cells].at(-1).textContent = "end" + i + "x")`);
+    const { data } = await browser.command("Page.printToPDF", { paperWidth: 8.27, paperHeight: 11.69 });
+    if (process.env.KEEP) fs.writeFileSync(path.join(process.env.KEEP, "wide.pdf"), data, "base64");
+    const printed = spawnSync("pdftotext", ["-", "-"], { input: Buffer.from(data, "base64"), encoding: "utf8" }).stdout;
+    result(ends.every((end) => printed.includes(end)), "each printed table keeps its last column", ends.filter((end) => !printed.includes(end)));
+}
+
+async function deadSource() {
+    fs.writeFileSync(path.join(directory, "source.ini"), `${CHAIN}publications = 10\n[failure f]\nkind = crash\nnodes = 0\nat = 4.5 s\n`);
+    await open(path.join(directory, "source.ini"));
+    const [note, counts] = await browser.run(`return ["#run-note", ".counts"].map((part) => $(part).textContent.replace(/\\s+/g, " "))`);
+    const [, number, second] = /Publication (\d) \(at (\d) s\)\. The source was down/.exec(note) ?? [];
+    result(number >= 5 && number === second && counts.startsWith("0 reached"), "the replay shows that the source was down", `${note} ${counts}`);
+}
+
 (async () => {
     await browser.start(path.join(directory, "profile"));
     try {
-        for (const check of [partition, deadline, overload, senders, racks]) await check();
+        for (const check of [partition, deadline, overload, senders, racks, wideTables, deadSource]) await check();
         const said = await browser.ask("POST", "/se/log", { type: "browser" });
         result(!said.length, "the console is empty", JSON.stringify(said));
     } finally {
