@@ -143,7 +143,8 @@ def check_summary(text, results):
         assert drawn[0]["metric"] == answer[1], f"the first panel shows {drawn[0]['metric']}"
         asked = re.search(r"answer = (.*)", text)[1].split(", ")
         assert list(dict.fromkeys(row["metric"] for row in drawn))[:len(asked)] == asked, "answer does not come first"
-        drawn = [row for row in drawn if row["metric"] not in asked + ["late_ratio"] or row["metric"] == latency_of(text)]
+        others = {*asked, "late_ratio"} - {latency_of(text)}
+        drawn = [row for row in drawn if row["metric"] not in others]
 
     assert len(drawn) == len(expected) >= (not answer), f"{len(drawn)} values are drawn, not {len(expected)}"
 

@@ -92,7 +92,8 @@ def claims():
     check("claim" not in page(scenario(study + "star")), "one that holds is not")
 
     said = " ".join(page(scenario(study + "chain" + goal)).split())
-    check("Failed: claim" in said and "100 missed in far" in said.replace("| ", "") and "Failed: claim, quick" not in said,
+    check("Failed: claim" in said and "100 missed in far" in said.replace("| ", "")
+          and "Failed: claim, quick" not in said,
           "and it hides no goal", said)
 
     for options in [], ["--set", "case=far"]:

@@ -24,7 +24,7 @@ check(line and not re.search(r"\b(a|b) (recovers )?\d", line), "variants that re
 
 line = line_of("Repeats", "twice", FLOOD.replace("nodes = 6", "nodes = 3") + "[variant remembers]; "
                "[variant forgets]; protocol.forget-after = 1 ms; protocol.hop-limit = 2")
-check(re.match(r"forgets has 20 ", line), "both receivers get each of ten publications twice, and the answer says so", line)
+check(re.match(r"forgets has 20 ", line), "the answer says that two receivers get ten publications twice", line)
 
 SET = "[variant all]; [variant some]; nodes.few.members = 1, 2; nodes.few."
 equal(line_of("Unequal", "design", FLOOD + SET + "protocol.hop-limit = 3"), "", "a set with a parameter is a design")

@@ -231,7 +231,8 @@ def bound_beside_goal():
     goal = "[expect e]\nmetric = completion_mean_ms\nop = lt\nvalue = 1 s\n"
     variants = "".join(f"[variant v{ms}]\nrpc.api.service-time = {ms}.321 ms\n" for ms in range(56, 60))
     server = Path(HERE, "studies/outage.ini").read_text(encoding="utf-8").partition("attempt-timeout")[0]
-    overview, goals = markdown_tables(text("compare", write("bound.ini", server + goal + variants), "--format", "md"))[-2:]
+    document = text("compare", write("bound.ini", server + goal + variants), "--format", "md")
+    overview, goals = markdown_tables(document)[-2:]
     for (_, value, verdict), row in zip(goals.rows, overview.rows, strict=True):
         has(f"{verdict} {value}", rf"^missed\S* {re.escape(row[-1])}", "a lower bound is rounded down, as in the table")
         has(row[-1], "^>", "where it has its mark")

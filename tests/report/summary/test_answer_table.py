@@ -94,7 +94,8 @@ for runs, ends in (4, lambda own: (own["min"], own["max"])), (5, lambda own: own
 write("rtt.csv", "from,a,b\na,0,10\nb,10,0\n")
 write("gaps.csv", "from,a,b,c\na,0,10,\nb,10,0,10\nc,5,10,0\n")
 for matrix, repeats in ("rtt.csv", False), ("gaps.csv", True):
-    scenario = write(f"{matrix[:-4]}.ini", STUDY.format("").replace("uniform(10 ms, 100 ms)", f"matrix({matrix}, ms, rtt)"))
+    study = STUDY.format("").replace("uniform(10 ms, 100 ms)", f"matrix({matrix}, ms, rtt)")
+    scenario = write(f"{matrix[:-4]}.ini", study)
     said = [f"{matrix}:" in done.stdout + done.stderr
             for done in [banyan(command, scenario) for command in ("run", "run", "compare", "check")]]
     equal(said, [True, repeats, repeats, True], f"the note on {matrix} {'stays' if repeats else 'does not repeat'}")

@@ -68,16 +68,17 @@ for metric, limit, number in [("bytes", "1.1 MB", 1100000), ("bytes", "2 KiB", 2
     equal(export["expectations"][0]["expected"], f"le {number}", f"{limit} is {number} for {metric}")
 
 done = banyan("check", write("unit.ini", HEAD + DESIGNS + goal("g", "bytes", "2 Mbit/s")))
-check(done.returncode == 2 and re.search(r"unit\.ini:\d+.*kB", done.stderr), "another quantity is refused, with the units",
-      done.stderr)
+check(done.returncode == 2 and re.search(r"unit\.ini:\d+.*kB", done.stderr),
+      "another quantity is refused, with the units", done.stderr)
 
 # ---- twelve variants and eight goals ----
 
 METRICS = ("latency_max_ms", "latency_p99_ms", "latency_mean_ms", "latency_p50_ms", "hops_mean", "hops_max", "bytes",
            "bytes_per_byte")
 write("large.ini", HEAD + "".join(f"[variant tree_of_{arity}]\noverlay.kind = kary-tree\noverlay.arity = {arity}\n"
-                                  for arity in range(1, 13)).replace("arity = 1\n", "arity = 2\n")
-      + "".join(goal(f"goal_{place}&%", metric, 3 if "hops" in metric else 150) for place, metric in enumerate(METRICS)))
+                                  for arity in range(2, 14))
+      + "".join(goal(f"goal_{place}&%", metric, 3 if "hops" in metric else 150)
+                for place, metric in enumerate(METRICS)))
 screen = banyan("run", "large.ini").stdout
 goals = screen[screen.index("goal_0"):]
 check(max(map(len, goals.splitlines())) <= 80 and len(re.findall(r"\b(?:met|missed)\b", goals)) == 12 * 9,
