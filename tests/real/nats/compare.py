@@ -22,6 +22,7 @@ PATIENCE = 60
 COMMON = """[scenario]
 replications = 1
 ties = by-number
+worst-window = unlimited
 [record]
 deliveries = yes
 messages = yes
