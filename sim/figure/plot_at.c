@@ -29,12 +29,10 @@ static int find_value(const SweepKey *key, const char *text)
     return -1;
 }
 
-/* True if `name` is the key or its end, such as "nodes" for "overlay.nodes". */
 static bool is_called(const SweepKey *key, const char *name)
 {
-    g_autofree char *end = g_strconcat(".", name, NULL);
     for (guint i = 0; i < key->paths->len; i++)
-        if (g_str_equal(key->paths->pdata[i], name) || g_str_has_suffix(key->paths->pdata[i], end))
+        if (plot_at_names(name, key->paths->pdata[i]))
             return true;
     return false;
 }
@@ -42,10 +40,8 @@ static bool is_called(const SweepKey *key, const char *name)
 /* Reads one item of `at`, "VALUE" or "KEY = VALUE", into `place`; see plot_at_read(). */
 static bool read_one(Samples *samples, const char *item, const bool *busy, int *place)
 {
-    const char *equals = strchr(item, '='), *open = strchr(item, '(');
-    bool named = equals && (!open || equals < open);
-    g_autofree char *name = named ? g_strstrip(g_strndup(item, (gsize)(equals - item))) : NULL;
-    g_autofree char *text = g_strstrip(g_strdup(named ? equals + 1 : item));
+    g_autofree char *name = NULL;
+    g_autofree char *text = plot_at_split(item, &name);
 
     /* The first round tries only the keys that have no other role. */
     for (int round = 0; round < 2; round++)

@@ -39,7 +39,8 @@ static const MetricName names[] = {
 
 METRIC_TEXTS(names, { FOR_GOALS " worst_window_s", METRIC_NEEDS, AN_EVENT },
              { "receivers_gone", METRIC_NEEDS, "a failure that leaves no receiver" },
-             { "worst_window_s", METRIC_OF_WHOLE_RUN, "" })
+             { FOR_GOALS " worst_window_s receivers_gone", METRIC_OF_WHOLE_RUN, "" },
+             { "delivery_ratio_worst latency_worst_p99_ms delivery_ratio_slowest", METRIC_OF_WHOLE_RUN, "" })
 
 METRIC_TEXTS(names, { "delivery_ratio_worst", METRIC_HEADING, "delivery ratio in the worst window" },
              { "latency_worst_p99_ms", METRIC_HEADING, "latency in the worst window, 99th percentile" })

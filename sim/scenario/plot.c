@@ -6,6 +6,7 @@
 #include "scenario/look.h"
 #include "scenario/make.h"
 #include "scenario/metrics.h"
+#include "scenario/own/requested.h"
 #include "scenario/plot_at.h"
 #include "scenario/quantity.h"
 
@@ -130,6 +131,8 @@ static void check_y(const Keys *keys, const Config *plot)
         g_autofree char *no_series = in_time ? plot_lacks_series(names[i]) : NULL;
         if (no_series)
             keys_fault(keys, "y", "%s", no_series);
+        if (quorum_find(names[i]) && (g_strcmp0(plot->curves, "sets") == 0 || g_strcmp0(plot->panels, "sets") == 0))
+            keys_fault(keys, "y", "a quorum counts all members together; remove 'sets', or use another metric");
         for (guint k = 0; k < i; k++)
             if (g_str_equal(names[k], names[i]) && (misses >> k & 1) == of_misses)
                 keys_fault(keys, "y", "'%s' is listed twice; remove one", names[i]);

@@ -34,10 +34,24 @@ static bool may_mean(const char *text, const char *written)
     return plot_at_equal(text, written) || (function && plot_at_equal(text, inner));
 }
 
-static bool is_swept(const Plan *plan, const char *text)
+char *plot_at_split(const char *item, char **name)
+{
+    const char *end = item + strcspn(item, "=(");
+    *name = *end == '=' ? g_strstrip(g_strndup(item, (gsize)(end - item))) : NULL;
+    return g_strstrip(g_strdup(*name ? end + 1 : item));
+}
+
+bool plot_at_names(const char *name, const char *key)
+{
+    g_autofree char *end = g_strconcat(".", name, NULL);
+    return g_str_equal(key, name) || g_str_has_suffix(key, end);
+}
+
+/* `name` may be NULL. */
+static bool is_swept(const Plan *plan, const char *name, const char *text)
 {
     for (const Axis *axis = plan->axes; axis->key; axis++)
-        for (char **value = axis->values; *value; value++)
+        for (char **value = axis->values; *value && (!name || plot_at_names(name, axis->key)); value++)
             if (may_mean(text, *value) ||
                 (g_str_equal(axis->key, CASE_KEY) && plot_at_equal(text, case_label(plan->layers, *value))))
                 return true;
@@ -53,9 +67,9 @@ void plot_at_check(const Keys *keys, const char *at, const Plan *plan)
 
     g_auto(GStrv) items = parse_list(at);
     for (char **item = items; *item; item++) {
-        char *end = *item + strcspn(*item, "=(");
-        const char *value = *end == '=' ? g_strchug(end + 1) : *item;
-        if (!is_swept(plan, value))
+        g_autofree char *name = NULL;
+        g_autofree char *value = plot_at_split(*item, &name);
+        if (!is_swept(plan, name, value))
             keys_fault(keys, "at", "the sweep has no point '%s'; use a value of [sweep], or the name of a [case]",
                        *item);
     }

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Checks that each sequence chart names nodes that exist. */
+/* Checks that each sequence chart has messages to draw, and names nodes that exist. */
 #include "core/fault.h"
 #include "scenario/make.h"
 #include "scenario/node_names.h"
@@ -50,7 +50,14 @@ void plot_check_charts(const Plan *plan, Faults *faults)
             continue;
 
         g_autoptr(Keys) keys = section_keys(section, faults, ".");
-        if (g_strcmp0(keys_value(keys, "x"), "sequence") == 0 && keys_given(keys, "nodes"))
-            check_lifelines(keys, keys_value(keys, "nodes"), charted_scenario(keys, plan));
+        if (g_strcmp0(keys_value(keys, "x"), "sequence") != 0)
+            continue;
+
+        const Scenario *scenario = charted_scenario(keys, plan);
+        if (!scenario->models->len && scenario->record.sequence != RECORD_ALWAYS)
+            keys_fault(keys, "x",
+                       "a sequence chart needs the messages of the protocol; write sequence = yes in [record]");
+        if (keys_given(keys, "nodes"))
+            check_lifelines(keys, keys_value(keys, "nodes"), scenario);
     }
 }
