@@ -28,11 +28,9 @@ typedef struct Delayer {
 
 static void withhold(World *world, const Hop *hop, const Message *message, const ActiveDisturbance *cause)
 {
-    /* The copy counts as sent already, but has not reached its connection. */
-    Message counted = *message;
-    counted.flags &= (uint8_t)~MESSAGE_CONNECTED;
+    /* The copy counts as sent already. */
     if (!(message->flags & MESSAGE_IPC))
-        count_sent(world, hop->from, &counted, -1);
+        count_sent(world, hop->from, message, -1);
     site_count_sent(world, hop, message, -1);
     implied_payload_count(world, message, -1);
     if (message->flags & MESSAGE_DETECTOR && world->now >= world->warmup) {

@@ -44,10 +44,6 @@ void peak_upload(World *world, NodeId from, int64_t bytes)
 
 void peak_sent(World *world, NodeId from, const Message *message, uint64_t bytes)
 {
-    /* A connection counts a message again when it leaves.  The peak has it from the time when it was handed over. */
-    if (world->connections && message->flags & MESSAGE_CONNECTED)
-        return;
-
     NodePeak *node = &world->observers.peaks[from];
     bool has_carrier = world->models && world->models->carrier;
     if (has_carrier && !(message->flags & MESSAGE_IPC))

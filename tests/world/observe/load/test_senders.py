@@ -33,6 +33,13 @@ expect("a connection that breaks with a long queue causes no peak",
 expect("a message that is withheld is not sent", PAIR + "[protocol] over = connection; [failure f] kind = mute; "
        "keeps = all; nodes = 0; spare = none; at = 0 s", upload_peak_mbit_s=0)
 
+RELAYED = PAIR + "[overlay] kind = star; nodes = 5; [workload w] source = 1; [protocol] over = connection; "
+expect("a relay counts what it has received over a connection", RELAYED, upload_peak_mbit_s=3 * 0.864)
+expect("also if it has a processing time", RELAYED + "[network] processing = 100 us", 0.011,
+       upload_peak_mbit_s=3 * 0.864)
+expect("and as a broker", RELAYED + "[overlay] kind = complete; [protocol] kind = broker; brokers = 0..0; over = auto",
+       0.001, upload_peak_mbit_s=3 * 0.8)
+
 for over in "datagram", "connection", "stream", "zeromq", "queue", "rpc":
     for what, mbit, loss in ("without loss", 10, 0), ("with loss", 10, 5), ("under overload", 0.5, 1):
         found = metrics(PAIR + f"[network] upload = {mbit} Mbit/s; loss = {loss} %; [protocol] over = {over}")
