@@ -102,6 +102,12 @@ def retention():
     expect("nothing is lost with 20 % loss", RETAIN + "[network] loss = 20 %; "
            "[scenario] replications = 5; drain = 200 s" + crash(1), delivery_ratio_stayed=1)
 
+    # A request and its answer arrive with 81 %, so ten attempts are enough, even if other gaps open all the time.
+    found = metrics(THREE + "retain = 10 s; [network] loss = 10 %; [scenario] drain = 15 s; [workload w] interval = "
+                    "10 ms; publications = 3000; [workload v] kind = publish; source = 4; publications = 3; "
+                    "interval = 5 s; [overlay] nodes = 40")
+    equal(found["delivery_ratio"], 1, "the answers for a fast stream do not hold up the requests for a slow one")
+
     as_broker = RETAIN + "[protocol] brokers = 0..2"
     expect("a source that is a broker takes the rest of the stream with it", as_broker + crash(0), delivery_ratio=.5)
     expect("but survives another broker", as_broker + crash(1), delivery_ratio_stayed=1)

@@ -32,7 +32,7 @@ typedef struct {
 typedef struct {
     TreeState tree;
     SimTime started;    /* the last start without state */
-    SimTime answered;   /* when a requested or missing publication last arrived */
+    SimTime answered;   /* when a publication that the next request would name last arrived */
     NodeId *candidates; /* of a client: all brokers, the nearest first; NULL until it needs them */
     bool awaits_expiry; /* a timer runs for the oldest stored publication */
 

@@ -182,13 +182,24 @@ static bool fills_gap(Node *self, const Message *message)
     return stream && tree_stream_misses(stream, tree_number_of(message->word));
 }
 
+/* True if the message answers a request that is about to be repeated.  Under loss, the answers to later requests never
+ * end, so they must not put off the repetition. */
+static bool is_awaited(Node *self, const Message *message)
+{
+    const BrokerConfig *config = node_config(self);
+    const TreeView *view = tree_view(self, 0);
+    SimTime requested = MAX(view->ask_due - config->tree.retry, view->asked_rest);
+    return view->ask && node_publication(self, message->publication)->published <= requested &&
+           (message->kind == TREE_RECOVERED || fills_gap(self, message));
+}
+
 static void receive_publication(Node *self, NodeId from, Message message)
 {
     BrokerState *state = node_state(self);
     TreeView *view = tree_view(self, 0);
     if (from == view->parent)
         view->heard = node_now(self);
-    if (message.kind == TREE_RECOVERED || fills_gap(self, &message))
+    if (is_awaited(self, &message))
         state->answered = node_now(self);
 
     bool is_delivered = node_deliver(self, &message), is_fresh = tree_take(self, from, &message);
