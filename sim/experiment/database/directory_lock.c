@@ -25,6 +25,8 @@ bool directory_lock(DirectoryLock *lock, const char *directory)
         return true;
 
     int file = openat(lock->directory, LOCK_FILE, O_RDWR | O_CREAT | O_NOFOLLOW | O_CLOEXEC, 0666);
+    if (file < 0 && errno == EACCES) /* it can be another user's; only NFS needs write access for the lock */
+        file = openat(lock->directory, LOCK_FILE, O_RDONLY | O_NOFOLLOW | O_NONBLOCK | O_CLOEXEC);
     if (file < 0)
         return true;
 

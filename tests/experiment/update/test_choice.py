@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Which results a command line means: rules of results.md, each in its smallest case."""
+import fcntl
 import os
 import re
 import shlex
@@ -194,6 +195,12 @@ def without_permission():
     for words in (*PLOT, "-o", "paper"), (*PLOT, "-o", "paper/new"), (*REPORT, "-o", "paper/report.md"):
         done = as_user(*words, "s.ini", "--seed", 2)
         check(done.returncode == 2 and "paper" in done.stderr and not copies(), f"{words} is refused at once", done)
+
+    with open(f"{PLACE}/.results.lock", "w") as lock:  # as if another user were running
+        os.chmod(lock.name, 0o444)
+        fcntl.flock(lock, fcntl.LOCK_EX)
+        ends(as_user("run", "s.ini", "--fresh"), 2, "in use by another program", "a read-only lock file is respected")
+    equal(as_user("run", "s.ini").returncode, 0, "but only while it is held")
 
     subprocess.run(["chmod", "-R", "a-w", "results"], check=True)
     advice = as_user(*PLOT, "s.ini", *SMALLER, "-o", "figures").stderr
