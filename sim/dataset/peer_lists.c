@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Two kinds of cell in brackets stay names: points, as in links from hub to [0, 1] and to [1, 0]; and one repeated
+ * cell such as ["eu", "west"] under `source`, `target`, `from` or `to`, unless an item has a row. */
 #include "dataset/peer_lists.h"
 
 #include <string.h>

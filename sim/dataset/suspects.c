@@ -1,4 +1,11 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
+/* These are reported:
+ *
+ * - a name that has `...`, an inner `=`, or only punctuation;
+ * - a name that contains two other nodes (a/b), one after a bracket or quote (f(a)), or one with only punctuation
+ *   ($a).  The marks - _ . : and a final ' count as letters here;
+ * - a name that has two quotes, or that ends with a closing bracket or one of : ; =, unless all names end alike;
+ * - the last row, if it has far fewer values than most, shares no word with them, and has no digit in its name. */
 #include "dataset/suspects.h"
 
 #include <string.h>

@@ -8,7 +8,7 @@
 #define ONE_LINK_PER_LINE "write one link per line, with only the names of its ends, as in a,b"
 
 /* Returns a note on the names that look like syntax, and on `short_row`, which may be NULL.  Returns NULL if there is
- * nothing to say.  Free the note.  docs/details/tables.md has the rules. */
+ * nothing to say.  Free the note.  suspects.c has the rules. */
 char *suspects_note(char *const *names, guint count, const char *short_row, const char *remedy);
 
 /* Describes the last row if it looks like a closing line; else returns NULL.  `names` and `peers` are columns, or

@@ -1,6 +1,17 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The changes that may prevent misses: lifted limits, the keys that protocols and overlays declare (core/facts.h), and the
- * settings that are suspected of delays. */
+ * settings that are suspected of delays.
+ *
+ * - An overloaded link or processor is made unlimited.  Without an overload, each bandwidth limit and processing
+ *   time is removed in turn.
+ * - Limits such as `hop-limit` are lifted.  So are the queues of [network], unless an overload has filled them.
+ * - `over = connection` is tried if copies were lost.
+ * - The protocol's timers are shortened if a quarter of the misses are late or wait for a repair.
+ * - For recovery, a store grows until it outlasts the longest failure.
+ * - A value that `why` names as a cause is tried too.
+ *
+ * A limit that node sets also set gets a line for each of them.  A remedy derives its defaults anew, whereas a trial
+ * for a cause keeps the `settle` and `drain` of the real run, so that both cover the same time. */
 #include "analysis/why/remedies.h"
 #include "analysis/why/why_text.h"
 #include "report/judge/round_times.h"

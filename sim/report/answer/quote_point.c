@@ -1,5 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Selects the rows at which the answer quotes the columns beside its subject. */
+/* Selects the rows at which the answer quotes the columns beside its subject.
+ *
+ * They are where a goal is just met, else at the best setting, else at the lowest share at which all series reach
+ * half, else at the last point. */
 #include <math.h>
 
 #include "report/answer/quote_private.h"

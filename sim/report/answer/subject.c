@@ -1,5 +1,13 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* The subject of the answer is what the scenario cares about. */
+/* The subject of the answer is what the scenario cares about.
+ *
+ * It is the metrics of `answer`, of the goals or of the first plot.  A plot over time puts the interruption and the
+ * longest gap first, if a failure begins in mid-stream.  If the share changes by less than a point over a sweep, the
+ * subject is the last time that all rows reach, or else a column that changes.
+ *
+ * The table has a column for each subject, and for the duplicates of calls and messages if the rows differ in them.
+ * A percentile replaces the time to the same share.  Differences that are all 0 get no column.  For one of two
+ * senders, and in results without a histogram, the table has the time of `run` in place of the times to 50 and 99 %. */
 #include "report/answer/answer.h"
 #include "report/answer/quote.h"
 #include "report/stored/headline.h"

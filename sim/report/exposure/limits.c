@@ -1,4 +1,14 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Judges whether the runs came near a limit.  For calls and messages, this says whether one draw can decide a run:
+ *
+ * - Service times, arrivals and the choice of a server can if a queue may fill: the p99 of some run exceeds a
+ *   quarter of a timeout or of the `duration`, and over a third of its calls wait.  They also can if the median
+ *   exceeds half of a timeout, if the times keep growing, and with `pareto`.
+ * - The latency of a link can if the p99 of some run exceeds half of a timeout, or with `route = overlay`.  With
+ *   loss or a failure and idle servers, the median counts instead.
+ * - A lost packet, in a closed loop or on a connection, can if all runs together have lost fewer than four, if a
+ *   queue may fill, and with ZeroMQ.
+ * - The time of a reconnection can after any failure. */
 #include "report/exposure/limits.h"
 
 #include <math.h>

@@ -1,4 +1,12 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
+/* If the runs have measured the damage, the unseen event costs at most twice the distance from the mean to the worst
+ * run.  This bound does not apply if one of these holds:
+ *
+ * - All runs have the same ratio.  A limit on a percentile is exempt if the protocol recovers, and the runs have
+ *   four repairs or, without failures, four losses.
+ * - The failures have hit fewer than four runs, and not all runs.
+ * - Random crashes hit a tree, and the runs may lack the rare crash of a large relay.
+ * - One draw can harm a whole run, as with a crash without repair, bursts of loss, `classes` or a plug-in. */
 #include "report/interval/delivery_interval.h"
 
 #include <gsl/gsl_cdf.h>

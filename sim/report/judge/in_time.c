@@ -1,4 +1,12 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The verdict on the deliveries in time has two steps.
+ *
+ * First, three tests decide whether a row differs from its baseline at all.  Two use the smaller median of the two
+ * rows and their smaller 99th percentile, at a level of 2.5 % for both together.  The third uses the delivery ratio,
+ * or the share at the shorter deadline, at 5 %.  All have Holm's correction for all rows.
+ *
+ * Second, a column counts as a lead if it differs by a percentage point, with p < 0.05.  A lead of less than one
+ * point counts only if there is no larger one. */
 #include "report/judge/in_time.h"
 
 #include <math.h>

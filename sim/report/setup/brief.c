@@ -1,5 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* What the terminal and captions have in place of the set-up: short phrases, keys as they are written, and no idle limits. */
+/* What the terminal and captions have in place of the set-up: short phrases, keys as they are written, and no idle limits.
+ *
+ * A limit is idle if it is a default store that was large enough, or a `count` or `calls` of over ten times what any
+ * run planned. */
 #include <string.h>
 
 #include "core/declared.h"

@@ -1,5 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* The budget of events that the trials of one question share. */
+/* The budget of events that the trials of one question share.
+ *
+ * A message that is dropped on its way counts as an event.  After the end of a run, a trial waits for the copies in
+ * flight, but gives up after many events without a delivery. */
 #include <math.h>
 
 #include "world/features/budget.h"
