@@ -208,7 +208,7 @@ def exact_results():
     for extra, has_interval in ("", False), ("loss = 20 %", True):
         run_briefly("[overlay];kind = ring;[protocol];kind = flood;"
                     "[workload w];kind = publish;[sweep];overlay.nodes = 20, 30;[network];latency = 10 ms;" + extra)
-        equal("interval" in replay_data()["metric"]["runs"], has_interval, "the chart names an interval if it has one")
+        equal("range" in replay_data()["metric"]["runs"], has_interval, "the chart names a range if it has one")
         equal("bands" in report("md"), has_interval, "and so do the captions")
 
 
