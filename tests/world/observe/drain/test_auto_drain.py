@@ -30,6 +30,16 @@ for name, end_key in ("partition", "until"), ("crash", "recover-after"):
     expect(f"but it does if the {name} ends",
            f"[protocol] over = queue; [failure f] {CUTS[name]}; at = 8.5 s; {end_key} = 100 s", deliveries=20)
 
+# Each of the two hops takes 14 s, and the packets of the first have left before the partition.
+for over in "stream", "zeromq", "queue":
+    expect(f"it waits for the packets of a {over} that have passed a lasting partition",
+           f"{ONE}; [protocol] over = {over}; [network] download = 8 kbit/s; [workload w] start = 1 s; size = 14 kB; "
+           f"[failure f] {CUTS['partition']}; at = 3 s", deliveries=2)
+
+expect("it waits for a queue to a node that joins after the first try",
+       ONE + "[protocol] over = queue; [failure f] kind = arrivals; nodes = 1; begin = down; pattern = staged; "
+       "rate = 0.02 /s; session = 1 h", delivery_ratio=1)
+
 write("late.py", """import banyan
 
 class Late(banyan.Protocol):
