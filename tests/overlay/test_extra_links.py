@@ -1,9 +1,11 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """`extra-links`: the links that it adds, what the protocols do with them, and its errors."""
 import collections
+import re
 
 from by_hand import expect, metrics, scenario
 from lab import check, end, run, says, write
+from lab import text as text_of
 
 TREE = "[network] latency = uniform(10 ms, 100 ms); [overlay] kind = kary-tree; arity = 3; nodes = 40; "
 CRASH = "[failure f] kind = crash; fraction = 30 %; "
@@ -76,6 +78,16 @@ for status, text, part in (
         (0, TREE + "extra-links = 5; [protocol] kind = tree", "repair"),
         (0, TREE + "[sweep] overlay.extra-links = 0, 50, 100 %", "50 has no unit")):
     says(status, part, text[-50:], "check", scenario(text))
+
+SWEEP = TREE + "[sweep] overlay.extra-links = "
+table = text_of("run", scenario(SWEEP + "1, 100 %"), "-o", "mixed", "-j1")
+check(re.findall(r"^ *(\d+(?: %)?)  +100\.0", table, re.M) == ["1", "100 %"], "one link is not 100 %", table)
+
+# Only the complete graph, with 741 links more, delivers everything in one hop.
+GOAL = "; [network] latency = 10 ms; [expect g] metric = hops_mean; op = le; value = 1"
+for status, values, part in ((0, "1852.5 %, 50 %, 0", "1852.5 %"), (2, "741, 50 %", "cannot be compared")):
+    says(status, part, f"tune minimizes {values}", "tune", scenario(SWEEP + values + GOAL), "--minimize",
+         "overlay.extra-links", "--fresh", "-j1")
 
 says(0, "extra-links = 40", "why adds links to a tree", "why", scenario(TREE + CRASH), "-j1")
 says(0, "extra-links = 20", "and doubles them", "why", scenario(TREE + "extra-links = 10; " + CRASH), "-j1")

@@ -78,6 +78,9 @@ int sweep_find_sibling(const Samples *samples, const SweepKey *key, const char *
 /* Returns the index of a key, or of the one that stands for it; -1 if it is not swept. */
 int sweep_find(const Samples *samples, const char *key);
 
+/* True if a key has both numbers of nodes and shares of them, which have no common axis. */
+bool sweep_mixes_counts_and_shares(const SweepKey *key);
+
 /* Returns the text of a value without its unit, because the label of an axis shows the unit.  Free it. */
 char *sweep_tick(const SweepKey *key, const SweepValue *value);
 
