@@ -22,6 +22,7 @@
  *     {#domain}, {#domains}, {#counted}   with the key `domains`: "rack", "racks", and with `count` "2 racks"
  *     {#blocks}     "5 equal blocks", if `nodes` limits the candidates; {#domains} and {#counted} then omit this number
  *     {#site}       "site 2", if the key `place` or `nodes` names one site
+ *     {#set}        'the nodes of "brokers"', if the key `nodes` names one set or group
  *     {#between}    "between site 0 and site 1", if the key `links` has sets
  *
  * Written keys that the sentence has not printed follow it, in the words of their help.  A figure labels the failure
@@ -40,7 +41,8 @@
     "|{#counted} among {nodes?}{#among}|{#counted} ({#size}){#among}|{#counted}{#among}"
 
 /* The keys of FAILURE_SELECTION as the subject of a sentence. */
-#define SUBJECT_SELECTION SUBJECT_AMONG "|{fraction} of the nodes|{#site} ({#size})|{nodes}|{#nodes}|{nodes?}|nodes"
+#define SUBJECT_SELECTION \
+    SUBJECT_AMONG "|{fraction} of the nodes|{#site} ({#size})|{#set} ({#size})|{nodes}|{#nodes}|{nodes?}|nodes"
 
 /* The same after a preposition. */
 #define CLAUSE_SELECTION(word) \

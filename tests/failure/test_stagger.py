@@ -76,5 +76,7 @@ for status, keys, part in ((0, "nodes = 1", "stagger: has no effect"),
                            (0, "count = 2; graceful = 100 %", "graceful: has no effect"),
                            (2, "count = 2; stagger = 3", "stagger: unit missing")):
     says(status, part, keys, "check", scenario(ROLLING + keys))
+says(0, 'the nodes of "s" (6 nodes) crash in turn from 1 s, one every 2 s, and stay down ', "the set-up names a set",
+     "run", scenario(MESH + ROLLING + "nodes = nodes(s); [nodes s] members = 1..6" + LONG), "-o", "named", "-j1")
 says(0, "stagger", "explain knows another word", "explain", "rolling")
 end()

@@ -142,6 +142,20 @@ bool phrase_site_of_selector(Description *setup, const char *selector)
     return g_strcmp0(function, "place") == 0 && phrase_site(setup, name);
 }
 
+/* ---- sets and groups ---- */
+
+bool phrase_named_set(Description *setup, const char *selector)
+{
+    g_autofree char *name = NULL;
+    g_autofree char *function = selector ? parse_call(selector, &name) : NULL;
+    if (g_strcmp0(function, "nodes") != 0 && g_strcmp0(function, "members") != 0)
+        return false;
+
+    phrase_distribution(setup, "", selector);
+    setup->is_singular = false;
+    return true;
+}
+
 /* ---- links ---- */
 
 static void add_end(Description *setup, const char *words, const char *end)

@@ -239,6 +239,8 @@ static const char *add_sets(Description *setup, const Section *section, const ch
     if (strcmp(name, "#site") == 0 &&
         phrase_site_of_selector(setup, description_shared(setup, section->title, "nodes")))
         return "nodes";
+    if (strcmp(name, "#set") == 0 && phrase_named_set(setup, description_shared(setup, section->title, "nodes")))
+        return "nodes";
     return strcmp(name, "#between") == 0 && phrase_set_links(setup, section) ? "links" : NULL;
 }
 

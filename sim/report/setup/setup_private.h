@@ -253,5 +253,8 @@ bool phrase_blocks(Description *setup, const Section *section);
 bool phrase_site(Description *setup, const char *name);
 bool phrase_site_of_selector(Description *setup, const char *selector);
 
+/* The words for the selectors nodes(NAME) and members(GROUP); `selector` may be NULL. */
+bool phrase_named_set(Description *setup, const char *selector);
+
 /* "between site 0 and site 1" */
 bool phrase_set_links(Description *setup, const Section *section);
