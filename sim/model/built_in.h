@@ -12,6 +12,9 @@ bool queue_section_times_out(const ModelCheck *check, const char *name);
 /* For check(): true if one of the processes in the list `names` lacks the key `restart`. */
 bool processes_lack_restart(const ModelCheck *check, const char *names);
 
+/* Returns the mean time until a crashed process of a [process NAME] restarts, ns; infinite without `restart`. */
+double process_section_downtime(const void *config);
+
 /* For build() in the run without failures and loss: returns the result of build() for this section in the real run, which
  * has ended.  Returns NULL in the real run. */
 const void *model_with_failures(const ModelScope *scope);

@@ -387,9 +387,15 @@ static double returns_allowed(const Context *context, const Part *consumer, cons
     const char *from = model_part_text(consumer, "from");
     const Part *queue =
         model_part_is(service, "broker") ? model_index_find(context->index, "amqp-queue", from) : service;
-    double limit =
-        queue ? fmax(estimate_value(queue, "delivery-limit"), estimate_value(queue, "backout-threshold")) : 0;
-    return limit > 0 ? limit : INFINITY;
+    if (!queue)
+        return INFINITY;
+
+    const uint32_t *limit = part_field(queue, "delivery-limit", PARAM_COUNT);
+    if (limit && *limit != PARAM_NO_COUNT)
+        return *limit;
+
+    double threshold = estimate_value(queue, "backout-threshold");
+    return threshold > 0 ? threshold : INFINITY;
 }
 
 /* The messages that come back to a consumer, because they are poison or exceed the visibility timeout. */
@@ -404,8 +410,12 @@ static double redeliveries_of(const Context *context, const Part *part, const Pr
     double returns = returns_allowed(context, part, service);
     double timeout = estimate_value(service, "visibility-timeout");
     double again = timeout > 0 ? context->produced * fmin(floor(period / timeout), returns) : 0;
-    if (holds(context, part, "requeue = yes or on-poison = crash"))
+    if (holds(context, part, "on-poison = crash")) {
+        double crashes = span / (period + consumers->downtime);
+        again += fmin(context->poison * fmin(crashes, returns), consumers->count * crashes);
+    } else if (holds(context, part, "requeue = yes")) {
         again += context->poison * fmin(span / period, returns);
+    }
 
     /* Only with pushed messages can a consumer have several in flight. */
     double window = 1, prefetch = estimate_value(part, "prefetch");

@@ -4,6 +4,7 @@
 #include <math.h>
 #include <string.h>
 
+#include "model/built_in.h"
 #include "model/model.h"
 #include "world/estimate/burden.h"
 
@@ -93,7 +94,7 @@ static void widen_bounds(Processes *all, const Part *process, NodeId only)
 
 Processes model_index_processes(const ModelIndex *index, const Part *part, const char *key)
 {
-    Processes all = { .node = NODE_NONE, .lowest = NODE_NONE };
+    Processes all = { .node = NODE_NONE, .lowest = NODE_NONE, .downtime = INFINITY };
     g_auto(GStrv) names = parse_list(model_part_text(part, key));
 
     for (char **name = names; *name; name++) {
@@ -110,6 +111,7 @@ Processes model_index_processes(const ModelIndex *index, const Part *part, const
         widen_bounds(&all, process, node);
         all.count += last + 1.0 - first;
         all.start = fmax(all.start, estimate_value(process, "start"));
+        all.downtime = fmin(all.downtime, process_section_downtime(process->config));
     }
     return all;
 }

@@ -24,6 +24,8 @@ typedef struct {
     NodeId node;  /* NODE_NONE unless all are known to run on this node */
 
     NodeId lowest, highest; /* bounds for their nodes */
+
+    double downtime; /* the shortest mean time from a crash to the restart, ns; infinite if none restarts */
 } Processes;
 
 /* Returns the processes that a key of the section lists; none if it has no such key. */

@@ -65,6 +65,34 @@ check(3.3 < ratio < 4.5, "a closed loop is limited by the servers that it uses",
 ratio = seconds(BUSY.replace("arrivals = 0 s", "arrivals = 300 ms") + "pick-first") / seconds(BUSY + "pick-first")
 check(0.9 < ratio < 1.1, "a pause replaces time in its queue", ratio)
 
+# A poison message that loops without a limit is processed a million times.
+POISON = (PAIR + "[broker b];node = 0;[producer p];processes = s;to = b.q;count = 1;poison = 100 %;"
+          "[consumer a];processes = c;from = b.q;mode = push;ack = manual;prefetch = 1;{0};[amqp-queue b.q];{1}")
+endless = seconds(POISON.format("requeue = yes", ""))
+ratio = endless / seconds(POISON.format("requeue = yes", "delivery-limit = 250000"))
+check(3.3 < ratio < 4.5, "a poison loop lasts until the end, or until its limit", ratio)
+check(seconds(POISON.format("requeue = yes", "delivery-limit = 0")) < endless / 20, "a limit of 0 allows no return")
+check(seconds(POISON.format("requeue = no", "")) < endless / 20, "a rejected message does not return")
+
+CRASHES = POISON.format("on-poison = crash", "").replace("node = 1;", "node = 1;restart = {0};")
+ratio = endless / seconds(CRASHES.format("60 ms"))
+check(3.3 < ratio < 4.5, "a loop of crashes also waits for each restart", ratio)
+check(seconds(CRASHES.format("never")) < endless / 20, "and without a restart, there is none")
+
+# Each of 10,000 jobs takes 1.02 s with its round trip, so it times out 102 or 25 times.
+JOBS = (PAIR.replace("node = 1;", "node = 1;count = 100;") + "[producer p];processes = s;to = q;count = 10000;"
+        "[consumer a];processes = c;from = q;ack = manual;service-time = 1 s;[queue q];node = 0;visibility-timeout = ")
+ratio = seconds(JOBS + "10 ms") / seconds(JOBS + "40 ms")
+check(3.3 < ratio < 4.5, "each visibility timeout repeats a job", ratio)
+
+# Ten clients retry once per round trip, while their server is down for 20,000 s or for a quarter of that.
+RETRIES = (CALLS.replace("node = 1;", "node = 1;count = 10;") + "calls = 1;initial-backoff = 0 s;max-attempts = {0};"
+           "[failure f];kind = process-crash;target = s;at = 0 s;until = {1}")
+endless = seconds(RETRIES.format("unlimited", "20000 s"))
+for limit, attempts, until in ("the outage", "unlimited", "5000 s"), ("their number", 250000, "20000 s"):
+    ratio = endless / seconds(RETRIES.format(attempts, until))
+    check(3.3 < ratio < 4.5, f"attempts are limited by {limit}", ratio)
+
 FLOOD = f"{CALLS}loop = open;calls{ENDLESS}"
 for command in "check", "run":
     says(1, "[rpc-client k] calls: ", f"{command} refuses too many open calls", command, scenario(FLOOD))
