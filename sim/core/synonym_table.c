@@ -260,7 +260,7 @@ const MetricSynonyms metric_synonyms[] = {
     { "completion_mean_ms", "response-time sojourn-time" },
     { "delivery_gap_max_ms", "stall freeze outage outage-ms delivery-drop-ms" },
     { "delivery_ratio", "reliability coverage reach reached delivered delivery delivery-rate success-rate pdr "
-                        "loss lost miss missed misses delivery-ratio-at-send" },
+                        "loss loss-ratio lost miss missed misses delivery-ratio-at-send" },
     { "delivery_ratio_end", "recovered-share delivery-recovered" },
     { "first_delivery_mean_ms", "join-latency join-delay startup-delay zapping-time switching-time" },
     { "hops_max", "depth" },
