@@ -41,6 +41,15 @@ words = screen(PAIR + "loss = gilbert-elliott(1 %, 10 %, 0, 100 %)")
 check("stalled" in words and "flap" in words and "verloaded" not in words, "a stalled connection", words)
 check("stalled" not in screen(PAIR + "loss = 9 %"), "the same loss without bursts stalls none")
 
+# By the law of Mathis, 2 % loss allows 8.6 segments per round trip of 100 ms.  That is 1 Mbit/s.
+OUTAGE = ("[overlay] nodes = 2; [protocol] over = connection; [network] latency = 50 ms; loss = 2 %; "
+          "[workload w] interval = 100 ms; publications = 600; [failure f] kind = loss; loss = 100 %; ")
+for kilobytes, overloaded in (40, 1), (4, 0):
+    found = metrics(OUTAGE + f"at = 1 s; until = 12 s; [workload w] size = {kilobytes} kB")
+    equal(found["overloaded_nodes"], overloaded, f"an early stall does not hide whether {kilobytes} kB are too much")
+words = screen(OUTAGE + "at = 30 s; loss = 60 %; [workload w] size = 4 kB")
+check("stalled" in words and "verloaded" not in words, "a late stall is no overload", words)
+
 # ---- names
 write("hosts.csv", "source,target\noslo,riga\nriga,kiel\n")
 HOSTS = "[overlay] kind = file; path = hosts.csv; [workload w] size = 12.5 kB; interval = 100 ms; publications = 50; "
