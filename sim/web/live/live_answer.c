@@ -6,6 +6,7 @@
 #include "web/live/live_private.h"
 #include "scenario/effect/phrases.h"
 #include "scenario/look.h"
+#include "scenario/sets/tiers.h"
 
 char *live_answer_text(const char *say, const char *text)
 {
@@ -122,6 +123,28 @@ static void add_about(JsonBuilder *json, const LiveWorld *world, const Plan *pla
     json_add(json, "about: %s", text->str);
 }
 
+/* Adds the brokers or the core, and how the protocol finds its links. */
+static void add_roles(JsonBuilder *json, const Scenario *scenario, const RunResult *result)
+{
+    const Protocol *protocol = scenario_protocol(scenario);
+    json_add(json, "hasBrokers: %b, repairs: %b, core: [", core_key(scenario->protocol.variant) != NULL,
+             protocol->detects && protocol->fixed_overlay);
+    for (guint i = 0; i < result->memberships->len; i++) {
+        const MembershipRow *row = &g_array_index(result->memberships, MembershipRow, i);
+        const NodeSet *set = node_set_named(scenario->sets, row->nodes);
+        if (set && set->tier == TIER_CORE) json_add(json, "%d", row->node);
+    }
+    json_add(json, "]");
+}
+
+/* Adds the name of each node, or null. */
+static void add_names(JsonBuilder *json, const RunResult *result)
+{
+    json_add(json, "names: [");
+    for (guint i = 0; i < result->nodes->len; i++) json_add(json, "%s", g_array_index(result->nodes, NodeRow, i).name);
+    json_add(json, "]");
+}
+
 char *live_answer_world(const LiveWorld *world, const Plan *plan, const GPtrArray *results)
 {
     g_autofree char *notes = g_strconcat(world->left_out,
@@ -131,7 +154,6 @@ char *live_answer_world(const LiveWorld *world, const Plan *plan, const GPtrArra
     JsonBuilder *json = json_builder_new();
     json_add(json, "{ say: %s, title: %s, without: %s, nodes: %d, source: %d", "world", world->title,
              g_strchug(notes), world->nodes, world->source);
-    live_add_numbers(json, world);
     g_autofree char *phrases = phrases_json(plan);
     g_autoptr(GHashTable) described = phrases_parse(phrases);
     json_add(json, "variants: [");
@@ -144,6 +166,8 @@ char *live_answer_world(const LiveWorld *world, const Plan *plan, const GPtrArra
         }
         json_add(json, "]");
         add_arrivals(json, world, result);
+        add_names(json, result);
+        add_roles(json, plan->scenarios[i], result);
         add_setting(json, world, plan, i);
         add_look(json, world, plan->variants[i]);
         add_about(json, world, plan, i, described);
@@ -165,6 +189,21 @@ static void add_non_members(JsonBuilder *json, const LiveWorld *world, const Run
     json_add(json, "]");
 }
 
+/* Adds the failures that this publication meets, and how long before it the last change was, in ms or as null. */
+static void add_failures(JsonBuilder *json, const LiveWorld *world)
+{
+    double latest = -INFINITY;
+    json_add(json, "failures: [");
+    for (guint i = 0; i < world->failures->len; i++) {
+        const LiveFailure *failure = &g_array_index(world->failures, LiveFailure, i);
+        latest = fmax(latest, live_last_change(failure));
+        if (failure->until > 0)
+            json_add(json, "[%d, %d, %f, %f]", failure->node, failure->other == NODE_NONE ? -1 : (int)failure->other,
+                     fmax(failure->from, 0), isinf(failure->until) ? -1.0 : failure->until);
+    }
+    json_add(json, "], age: %f", -latest);
+}
+
 char *live_answer_spread(const LiveWorld *world, const Plan *plan, guint variant, const RunResult *result,
                          const Why *why)
 {
@@ -182,14 +221,9 @@ char *live_answer_spread(const LiveWorld *world, const Plan *plan, guint variant
     double median = result_metric(result, "latency_p50_ms");
     if (!isnan(median))
         json_add(json, "latency: { p50: %f, p99: %f }", median, result_metric(result, "latency_p99_ms"));
-    if (why) why_for_page(json, why, NULL, why->nodes, world->start);
-    json_add(json, "published: %d, failures: [", world->is_published);
-    for (guint i = 0; i < world->failures->len; i++) {
-        const LiveFailure *failure = &g_array_index(world->failures, LiveFailure, i);
-        json_add(json, "[%d, %d, %f, %f]", failure->node, failure->other == NODE_NONE ? -1 : (int)failure->other,
-                 fmax(failure->from, 0), isinf(failure->until) ? -1.0 : failure->until);
-    }
-    json_add(json, "]}");
+    if (why) why_for_page(json, why, NULL, why->nodes, live_publication_time(world));
+    add_failures(json, world);
+    json_add(json, "published: %d }", world->is_published);
     return json_end(json);
 }
 

@@ -1,14 +1,18 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Internal declarations of the files in web/live/. */
 #pragma once
+#include <math.h>
+
 #include "report/format/json.h"
 #include "analysis/replay.h"
 #include "web/live/live_world.h"
 #include "scenario/plan.h"
 #include "scenario/ini.h"
 
-/* Time of a failure that begins before the publication, in ms relative to the publication. */
-#define LIVE_BEFORE (-1000.0)
+/* Times in ms, relative to the publication.  A change between two publications lies halfway between them. */
+#define LIVE_INTERVAL 2000.0                            /* from one publication to the next */
+#define LIVE_BEFORE (-LIVE_INTERVAL / 2)                /* a change that a viewer makes before the publication */
+#define LIVE_OLDEST (LIVE_BEFORE - 60 * LIVE_INTERVAL)  /* a failure gets no older, so that the runs stay short */
 
 /* If a protocol learns, there are this many earlier publications, one in each interval of LIVE_PAUSE_S seconds. */
 enum { LIVE_EARLIER = 3, LIVE_PAUSE_S = 5 };
@@ -20,6 +24,11 @@ typedef struct {
     double from, until;         /* ms since the publication; `until` is INFINITY if the failure does not end */
 } LiveFailure;
 
+static inline double live_last_change(const LiveFailure *failure)
+{
+    return isinf(failure->until) ? failure->from : failure->until;
+}
+
 struct LiveWorld {
     Ini *text;                 /* the scenario, without the sections and keys that the page sets itself */
     char *path, *title;
@@ -30,7 +39,7 @@ struct LiveWorld {
     /* True if the scenario has communication models and no publications.  All members below are unused in this case. */
     bool has_models;
     uint64_t seed;
-    SimTime start;              /* time of the publication in the run */
+    SimTime start;              /* time of the publication in the run, while all failures are new */
     bool learns;                /* a protocol may learn from earlier publications, so the run begins with some */
     bool sets_over, sets_timeout;       /* the page has added `over` or `connection-timeout` to the variants */
     GArray *failures;           /* array of LiveFailure */
@@ -95,6 +104,9 @@ char *live_text_reduce(Ini *text, bool has_models);
 void live_text_add(Ini *text, const char *kind, const char *name, const char *key, const char *value);
 /* Writes a section of the scenario, including the additional lines in `more`. */
 void live_text_write(GString *out, const Section *section, const char *more);
+
+/* Returns the time of the publication in a run with world->failures.  It is later the older they are. */
+SimTime live_publication_time(const LiveWorld *world);
 
 /* Returns the text of the scenario with this seed; free it.  A random `share` of the nodes crashes.  If `share` is NaN,
  * the text contains world->failures instead. */

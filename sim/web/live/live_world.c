@@ -15,6 +15,8 @@
 #include "scenario/layers.h"
 #include "scenario/make.h"
 #include "scenario/node_names.h"
+#include "scenario/nodes/places.h"
+#include "workload/publish.h"
 
 enum { MOST_NODES = 5000, MOST_FAILURES = 20000, MOST_REPEATS = 100, MOST_CHART_BYTES = 32 << 20 };
 static const double MOST_MESSAGES = 5e6;                /* limit per run, so that a run takes only a few seconds */
@@ -108,15 +110,17 @@ static void set_start(LiveWorld *world, const Plan *plan)
     if (world->learns) world->start += SIM_S * LIVE_EARLIER * LIVE_PAUSE_S;
 }
 
-/* Runs all variants.  If `drawn` is true, records the overlay and the deliveries.  Returns an array of RunResult *.  On
- * failure, returns NULL and sets *error. */
+/* Runs all variants.  If `drawn` is true, records the overlay, the node sets and the deliveries.  Returns an array of
+ * RunResult *.  On failure, returns NULL and sets *error. */
 static GPtrArray *run_all(const Plan *plan, bool drawn, GError **error)
 {
     g_autoptr(GPtrArray) results = g_ptr_array_new_with_free_func((GDestroyNotify)result_free);
     const Recording recording = { .overlay = drawn, .deliveries = drawn ? DELIVERIES_ALL : DELIVERIES_NONE };
     uint64_t seed = random_replication_seed(plan->seed, 0);
     for (uint32_t i = 0; i < plan->variant_count; i++) {
-        RunResult *result = world_run(plan->scenarios[i], seed, &recording, error);
+        Scenario scenario = *plan->scenarios[i];
+        scenario.record.nodes = drawn;
+        RunResult *result = world_run(&scenario, seed, &recording, error);
         if (!result) return NULL;
         g_ptr_array_add(results, result);
     }
@@ -130,36 +134,44 @@ static bool is_node(const LiveWorld *world, gint64 node)
     return node >= 0 && node < world->nodes && node != world->source;
 }
 
-static LiveFailure *find_open(LiveWorld *world, NodeId node, NodeId other)
+static LiveFailure *find_ending(LiveWorld *world, NodeId node, NodeId other, double until)
 {
     for (guint i = world->failures->len; i-- > 0;) {
         LiveFailure *failure = &g_array_index(world->failures, LiveFailure, i);
-        if (failure->node == node && failure->other == other && isinf(failure->until)) return failure;
+        if (failure->node == node && failure->other == other && failure->until == until) return failure;
     }
     return NULL;
 }
 
+static LiveFailure *find_open(LiveWorld *world, NodeId node, NodeId other)
+{
+    return find_ending(world, node, other, INFINITY);
+}
+
+/* A failure at the time of a repair takes that repair back. */
 static void fail(LiveWorld *world, NodeId node, NodeId other, double at)
 {
     if (find_open(world, node, other) || world->failures->len >= MOST_FAILURES) return;
-    LiveFailure failure = { node, other, at > 0 ? at : LIVE_BEFORE, INFINITY };
-    g_array_append_val(world->failures, failure);
+    LiveFailure *repaired = find_ending(world, node, other, at), failure = { node, other, at, INFINITY };
+    if (repaired) repaired->until = INFINITY;
+    else g_array_append_val(world->failures, failure);
 }
 
 static void revive(LiveWorld *world, NodeId node, NodeId other, double at)
 {
     LiveFailure *failure = find_open(world, node, other);
     if (!failure) return;
-    if (at > failure->from && at > 0) failure->until = at;
+    if (at > failure->from) failure->until = at;
     else g_array_remove_index(world->failures, (guint)(failure - (LiveFailure *)(void *)world->failures->data));
 }
 
-/* A viewer who goes back in the replay decides anew what happens to this node or link from then on. */
+/* A viewer who goes back in the replay decides anew what happens to this node or link from then on.  A `node` of
+ * NODE_NONE stands for all nodes. */
 static void undo_later_changes(LiveWorld *world, NodeId node, NodeId other, double at)
 {
     for (guint i = world->failures->len; i-- > 0;) {
         LiveFailure *failure = &g_array_index(world->failures, LiveFailure, i);
-        if (failure->node != node || failure->other != other)
+        if ((node != NODE_NONE && failure->node != node) || failure->other != other)
             continue;
 
         if (failure->from > at)
@@ -179,10 +191,17 @@ static uint32_t nodes_down(const LiveWorld *world)
     return down;
 }
 
+/* The source stays up. */
+static uint32_t nodes_of_share(const LiveWorld *world, double share)
+{
+    return MIN((uint32_t)lround(share * world->nodes), world->nodes - 1);
+}
+
 /* Crashes or revives nodes, in a fixed random order, until `share` of them are down. */
 static void set_share(LiveWorld *world, double share, double at)
 {
-    uint32_t wanted = (uint32_t)lround(share * world->nodes), down = nodes_down(world);
+    undo_later_changes(world, NODE_NONE, NODE_NONE, at);
+    uint32_t wanted = nodes_of_share(world, share), down = nodes_down(world);
     for (uint32_t i = world->nodes; i-- > 0 && down > wanted;) {
         down -= find_open(world, world->order[i], NODE_NONE) != NULL;
         revive(world, world->order[i], NODE_NONE, at);
@@ -194,16 +213,32 @@ static void set_share(LiveWorld *world, double share, double at)
     }
 }
 
-/* Prepares the next publication: removes the failures that have ended, and moves the start of the others to the time
- * before the publication. */
+/* Prepares the next publication.  It follows the last one and all changes so far, so the failures get older. */
 static void begin_again(LiveWorld *world)
 {
-    world->is_published = false;
+    double latest = world->is_published ? 0 : LIVE_BEFORE;
+    for (guint i = 0; i < world->failures->len; i++)
+        latest = fmax(latest, live_last_change(&g_array_index(world->failures, LiveFailure, i)));
+
+    double passed = LIVE_INTERVAL * ceil((latest - LIVE_BEFORE) / LIVE_INTERVAL);
     for (guint i = world->failures->len; i-- > 0;) {
         LiveFailure *failure = &g_array_index(world->failures, LiveFailure, i);
-        if (isinf(failure->until)) failure->from = LIVE_BEFORE;
+        failure->from = fmax(failure->from - passed, LIVE_OLDEST);
+        failure->until -= passed;
+        if (failure->until <= LIVE_OLDEST) g_array_remove_index(world->failures, i);
+    }
+    world->is_published = false;
+}
+
+/* Prepares a publication without a past: the failures that last are new, and the others have never happened. */
+static void begin_anew(LiveWorld *world, bool keeps_cuts)
+{
+    for (guint i = world->failures->len; i-- > 0;) {
+        LiveFailure *failure = &g_array_index(world->failures, LiveFailure, i);
+        if (isinf(failure->until) && (keeps_cuts || failure->other == NODE_NONE)) failure->from = LIVE_BEFORE;
         else g_array_remove_index(world->failures, i);
     }
+    world->is_published = false;
 }
 
 /* ---- messages ---- */
@@ -263,8 +298,10 @@ static bool send_all(const Request *request)
 static double prepare_change(const Request *request)
 {
     double at = number(request, "at", 0, LONGEST_TIME, 0);
-    if (at == 0) begin_again(request->world);
-    return at;
+    if (at > 0) return at;
+
+    begin_again(request->world);
+    return LIVE_BEFORE;
 }
 
 /* Calls `work` for each node or link in a message, such as {"nodes":[17],"at":120} or {"link":[3,17],"at":0}. */
@@ -307,7 +344,7 @@ static bool do_repair(const Request *request)
     double at = prepare_change(request);
     for (guint i = request->world->failures->len; i-- > 0;) {
         LiveFailure *failure = &g_array_index(request->world->failures, LiveFailure, i);
-        if (at > failure->from && at > 0)
+        if (at > failure->from)
             failure->until = fmin(failure->until, at);
         else
             g_array_remove_index(request->world->failures, i);
@@ -317,12 +354,12 @@ static bool do_repair(const Request *request)
 
 static bool do_others(const Request *request)
 {
-    begin_again(request->world);
+    begin_anew(request->world, true);
     double share = (double)nodes_down(request->world) / request->world->nodes;
-    set_share(request->world, 0, 0);
+    set_share(request->world, 0, LIVE_BEFORE);
     Random random = random_stream(++request->world->shuffles, "live/order", 0);
     random_shuffle(&random, request->world->order, request->world->nodes);
-    set_share(request->world, share, 0);
+    set_share(request->world, share, LIVE_BEFORE);
     return spread(request);
 }
 
@@ -363,7 +400,7 @@ static bool do_repeat(const Request *request)
     guint times = (guint)number(request, "times", 1, MOST_REPEATS, 50);
     double most = number(request, "share", 0, 0.95, 0.6);
     for (guint i = 0; i < times; i++) {
-        double share = times > 1 ? most * i / (times - 1) : most;
+        double share = (double)nodes_of_share(world, times > 1 ? most * i / (times - 1) : most) / world->nodes;
         g_autoptr(Plan) plan = plan_of(world, share, ++world->repeats, request->error);
         g_autoptr(GPtrArray) results = plan ? run_all(plan, false, request->error) : NULL;
         if (!results) return false;
@@ -427,7 +464,7 @@ static bool do_set(const Request *request)
     g_autoptr(Plan) plan = first ? plan_of(&changed, NAN, world->seed, request->error) : NULL;
 
     ini_free(plan ? world->text : changed.text);
-    if (plan) *world = changed, begin_again(world);
+    if (plan) *world = changed, begin_anew(world, !g_str_equal(section, "overlay"));
     return plan && send_all(request);
 }
 
@@ -548,6 +585,19 @@ static void fix_overlays(LiveWorld *world, const Plan *original)
     add_note(world, note);
 }
 
+/* Returns the lowest source of the first workload that names its sources; 0 if there is none. */
+static NodeId source_of(const Scenario *scenario)
+{
+    for (guint i = 0; i < scenario->workloads->len; i++) {
+        const Part *workload = scenario->workloads->pdata[i];
+        PublishSchedule schedule;
+        bool publishes = publish_schedule(workload->variant, workload->config, &schedule);
+        g_autoptr(GArray) sources = publishes ? nodes_fixed(scenario, schedule.sources) : NULL;
+        if (sources && sources->len) return g_array_index(sources, NodeId, 0);
+    }
+    return 0;
+}
+
 /* Sets the time and the receivers of the publication, and a random order in which nodes crash.  Returns false and sets
  * *error if the scenario is invalid or too large. */
 static bool prepare_publications(LiveWorld *world, const Plan *original, GError **error)
@@ -578,6 +628,7 @@ LiveWorld *live_world_open(const char *path, GError **error)
                           .path = g_strdup(has_models ? plan->path : path ? path : "live.ini"),
                           .title = g_strdup(plan->title),
                           .nodes = plan->scenarios[0]->nodes,
+                          .source = source_of(plan->scenarios[0]),
                           .is_built_in = !path,
                           .has_models = has_models,
                           .seed = plan->seed,

@@ -1,10 +1,11 @@
 /* The live page.  The program simulates a whole publication at once and sends it; the page plays it slowly. */
 "use strict";
 const FIRST_MS = .001;
+const AXIS_ROOM = 1.1;          /* the replay goes on after the last delivery, so that the needle does not cover it */
 const socket = new WebSocket(`ws://${location.host}${location.pathname}live?${windowSecret()}`), send = (message) => socket.send(JSON.stringify(message));
 const live = { world: null, panels: [], failures: [], published: false, starts: false, recorded: "", lastDots: [], drives: false };
 const slider = el($("#axis"), "input", { type: "range", min: 0, max: MOST, step: .01, value: 0, "aria-label": "share of the nodes crashed" });
-const labels = [0, .1, .2, .3, .4, .5, .6].map((v) => [v, el($("#axis"), "span", {}, `${Math.round(v * 100)}\u00a0%`)]);
+const labels = ticks(0, 1, 10).map((v) => [v, el($("#axis"), "span", {}, `${Math.round(v * 100)}\u00a0%`)]);
 const timeline = new Timeline($("#time"), $("#play"), { seconds: 8, go: moment, steered });
 
 /* During a replay, also a paused one, a change applies at the time shown.  Time 0 means "before the next publication". */
@@ -32,12 +33,13 @@ const said = {
         $("#title").textContent = `Live: ${message.title}`, $("#without").textContent = message.without;
         $("#pair").replaceChildren();
         document.body.classList.toggle("many", message.variants.length > 2);
+        document.body.classList.toggle("four", message.variants.length === 4);
         live.panels = message.variants.map(makePanel);
         fillNetwork(), enableControls();
     },
     spread(message) {
         const panel = live.panels[message.variant], none = message.at.map((_, n) => n === live.world.source ? 0 : -1);
-        live.failures = message.failures, live.published = !!message.published;
+        live.failures = message.failures, live.age = message.age, live.published = !!message.published;
         panel.messages = message.messages, panel.copies = message.copies;
         panel.latency = message.latency;
         panel.spread = { at: live.published ? message.at : none, by: live.published ? message.by : none.map(() => -1),
@@ -80,8 +82,7 @@ const said = {
     problem(message) {
         complain(message.text);
         for (const list of document.querySelectorAll("select[data-chosen]")) list.value = list.dataset.chosen;
-        if (live.asked) live.asked.before === null ? chosen.delete(live.asked.name) : chosen.set(live.asked.name, live.asked.before);
-        live.asked = null, live.starts = false;
+        live.starts = false;
     },
 };
 function showPart(id) { $("#stage").hidden = $("#buttons").hidden = id !== "stage", $("#talk").hidden = id !== "talk"; }
@@ -93,27 +94,32 @@ function enableControls() {
 function complain(text) { $("#problem").textContent = text, $("#problem").hidden = !text; }
 socket.addEventListener("message", (event) => {
     const message = JSON.parse(event.data);
-    if (["spread", "talk"].includes(message.say)) complain(""), live.asked = null;
+    if (["spread", "talk"].includes(message.say)) complain("");
     if (said[message.say]) said[message.say](message);
 });
 socket.addEventListener("close", () => complain("The program has ended. Start it again with: banyan live"));
 
 /* ---- the URL stores the state, as in #down=3,17&cut=0-2&mesh.protocol=gossip&loss=5 % ---- */
 
-const given = new URLSearchParams(location.hash.slice(1)), chosen = new URLSearchParams(given);
+const given = new URLSearchParams(location.hash.slice(1)), chosen = new Set(given.keys());
 chosen.delete("down"), chosen.delete("cut");
+
+/* Returns the request that sets a name of the URL, without its value, and the present value. */
+function settingOf(name) {
+    const dot = name.lastIndexOf("."), variant = name.slice(0, dot), section = name.slice(dot + 1);
+    const { setting } = live.world.variants.find((v) => dot > 0 && v.name === variant) ?? live.world.variants[0];
+    return { request: dot > 0 ? { variant, section, key: "kind" } : { section: "network", key: name }, present: setting[section] };
+}
 
 function keep() {
     const down = openFailures().filter((f) => f[1] < 0).map((f) => f[0]), cut = openFailures().filter((f) => f[1] >= 0).map((f) => `${f[0]}-${f[1]}`);
-    const kept = new URLSearchParams(chosen);
+    const kept = new URLSearchParams([...chosen].map((name) => [name, settingOf(name).present]).filter(([, value]) => value));
     if (down.length) kept.set("down", down);
     if (cut.length) kept.set("cut", cut);
     history.replaceState(null, "", `#${kept}`);
 }
 function choose(message) {
-    const name = message.variant ? `${message.variant}.${message.section}` : message.key;
-    live.asked = { name, before: chosen.get(name) };
-    chosen.set(name, message.value);
+    chosen.add(message.variant ? `${message.variant}.${message.section}` : message.key);
     moveOn({ do: "set", ...message });
 }
 /* Restores the state from the URL, only once, and only if the viewer has control on arrival.  It sends only what the
@@ -123,17 +129,14 @@ function restore() {
     for (const name of [...given.keys()]) given.delete(name);
 
     for (const [name, value] of wishes) {
-        const dot = name.lastIndexOf("."), variant = name.slice(0, dot), section = name.slice(dot + 1);
-        const { setting } = live.world.variants.find((v) => dot > 0 && v.name === variant) ?? live.world.variants[0];
         if (name === "down") {
             const nodes = value.split(",").map(Number).filter((node) => !isDown(node));
             if (nodes.length) send({ do: "fail", nodes, at: 0 });
         } else if (name === "cut") {
             const links = value.split(",").map((pair) => pair.split("-").map(Number));
             for (const link of links) if (!isDown(...link)) send({ do: "fail", link, at: 0 });
-        } else if (setting[section] !== value) {
-            chosen.delete(name);
-            choose(dot > 0 ? { variant, section, key: "kind", value } : { section: "network", key: name, value });
+        } else if (settingOf(name).present !== value) {
+            choose({ ...settingOf(name).request, value });
         }
     }
 }
@@ -141,6 +144,7 @@ function restore() {
 /* ---- overlays ---- */
 
 const openFailures = () => live.failures.filter((f) => f[3] < 0);
+const shareDown = () => openFailures().filter((f) => f[1] < 0).length / live.world.nodes;
 const isDown = (node, other = -1) => openFailures().some((f) => f[0] === node && f[1] === other);
 
 /* The times are a little early, so that the moment of a click shows its effect, also at 0 and after rounding. */
@@ -159,18 +163,17 @@ function select(box, name, values, chosen, change) {
     list.addEventListener("change", () => { if (list.value) change(list.value); });
 }
 function makePanel(variant, i) {
-    const { nodes, source, choices } = live.world, box = el($("#pair"), "div", { class: `overlay v${i % 12}` });
+    const { choices } = live.world, box = el($("#pair"), "div", { class: `overlay v${i % 12}` });
     for (const part of variant.color ? ["", "-ink"] : []) document.documentElement.style.setProperty(`--v${i % 12}${part}`, variant.color);
     el(box, "h3", {}, variant.label);
-    el(box, "p", { class: "soft about" }, variant.about);
+    el(box, "p", { class: "soft about", title: variant.about }, variant.about);
     const kinds = el(box, "div", { class: "kinds" });
     for (const section of ["overlay", "protocol"])
         select(kinds, "", choices[section], variant.setting[section], (value) => choose({ variant: variant.name, section, key: "kind", value }));
     const counts = el(box, "ul", { class: "counts" }), results = el(box, "div", { class: "results" });
     const delay = el(results, "p", { class: "latency" }), cost = el(results, "p", { class: "cost" });
     const canvas = el(box, "div", { class: "canvas" });
-    const overlay = new Overlay(canvas, { nodes, source, links: variant.links, names: live.world.numbers }, variant.by, `v${i % 12}`);
-    overlay.offersLinks = true;
+    const overlay = new LiveOverlay(canvas, live.world, variant, `v${i % 12}`);
     overlay.listen(hover, { ArrowLeft: -1, ArrowUp: -1, ArrowRight: 1, ArrowDown: 1 });
     overlay.canvas.addEventListener("click", () => strike(overlay));
     overlay.canvas.addEventListener("keydown", (event) => { if (event.key === "Enter" && overlay.hover >= 0) toggle(overlay.hover); });
@@ -230,11 +233,10 @@ function steered() {
 function setSpeed(speed) { timeline.speed = speed, $("#speed").value = speed; }
 
 function refresh() {
-    const down = openFailures().filter((f) => f[1] < 0).length;
-    const end = Math.max(0, ...live.panels.map(({ spread }) => Math.max(0, ...spread.at))) || EMPTY_AXIS_MS;
+    const end = AXIS_ROOM * Math.max(0, ...live.panels.map(({ spread }) => Math.max(0, ...spread.at))) || EMPTY_AXIS_MS;
     timeline.set(live.panels.map(({ overlay, name }, color) => ({ name, color, of: Math.max(1, overlay.up),
         times: overlay.receivers.map((n) => overlay.at[n]) })), end);
-    if (document.activeElement !== slider) slider.value = down / live.world.nodes;
+    if (document.activeElement !== slider) slider.max = mostCrashed(), slider.value = shareDown();
     for (const [v, label] of labels) label.classList.toggle("on", Math.abs(v - slider.value) < .005);
     if (live.starts || !live.published) timeline.pause(), timeline.time = 0;
     timeline.go(timeline.time);
@@ -309,6 +311,7 @@ function say() {
         box.append(` reaches ${whom} with ${cost}`,
             i === live.panels.length - 1 ? "." : "; ");
     });
+    if (live.age > 0) box.append(` The last failure or repair was ${duration(live.age)} before this publication.`);
 }
 
 /* ---- buttons ---- */
@@ -325,11 +328,11 @@ $("#revive").addEventListener("click", () => send({ do: "repair", at: now() }));
 $("#save").addEventListener("click", () => send({ do: "save" }));
 $("#speed").addEventListener("change", () => { setSpeed(+$("#speed").value), steered(); });
 for (const button of document.querySelectorAll(".reset")) button.addEventListener("click", () => {
-    for (const name of [...chosen.keys()]) chosen.delete(name);
+    chosen.clear();
     timeline.pause(), send({ do: "reset" });
 });
 document.addEventListener("keydown", (event) => {
     if (event.key === "Escape") hover(-1);
-    if (event.key === " " && event.target === document.body && live.drives) event.preventDefault(), moveOn({ do: "publish" });
+    if (event.key === " " && event.target === document.body && live.drives && live.world) event.preventDefault(), moveOn({ do: "publish" });
 });
 fitted($("#chart"), draw);

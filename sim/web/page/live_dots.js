@@ -44,6 +44,12 @@ function addDots({ share, variants, replaces }) {
     cancelAnimationFrame(live.drawing), live.drawing = requestAnimationFrame(draw);      /* many may follow */
 }
 
+/* Returns the end of the axis.  Clicks can crash more nodes than the slider offers at first. */
+function mostCrashed() {
+    const dots = live.panels.flatMap((panel) => [panel, ...panel.earlier].flatMap((curve) => curve.dots));
+    return Math.ceil(10 * dots.reduce((most, [share]) => Math.max(most, share), Math.max(MOST, shareDown()))) / 10;
+}
+
 function draw() {
     const box = $("#chart"), w = box.clientWidth, h = box.clientHeight;
     if (!w || !live.panels.length) return;
@@ -54,15 +60,15 @@ function draw() {
     const curves = [...earlier, ...live.panels.map(({ name, dots }, i) => ({ i, name, dots }))];
     const style = (curve) => curve.old ? "font-size:12px" : "font-size:15px;font-weight:640;fill:var(--t)";
     const names = Math.min(.4 * w, Math.max(...curves.map((curve) => widest(svg, [curve.name], style(curve))))) + 14;
-    const x = linear(0, MOST, 56, w - names), y = linear(0, 1, h - 14, 36);
+    const most = slider.max = mostCrashed(), x = linear(0, most, 56, w - names), y = linear(0, 1, h - 14, 36);
     el(svg, "text", { class: "y-label", x: 0, y: 16, style: "fill:var(--ink)" }, "delivery ratio");
     for (const v of [0, .2, .4, .6, .8, 1]) {
         el(svg, "line", { x1: 46, x2: w - names, y1: y(v), y2: y(v), stroke: "var(--rule)" });
         el(svg, "text", { x: 38, y: y(v) + 4.5, "text-anchor": "end" }, `${Math.round(v * 100)}\u00a0%`);
     }
-    slider.style.left = `${x(0) - 12}px`, slider.style.width = `${x(MOST) - x(0) + 24}px`;
-    const isCrowded = x(.1) - x(0) < LABEL_WIDTH;
-    labels.forEach(([v, label], i) => { label.style.left = `${x(v)}px`, label.hidden = isCrowded && i % 2 === 1; });
+    slider.style.left = `${x(0) - 12}px`, slider.style.width = `${x(most) - x(0) + 24}px`;
+    const every = Math.ceil(LABEL_WIDTH / (x(.1) - x(0)));
+    labels.forEach(([v, label], i) => { label.style.left = `${x(v)}px`, label.hidden = v > most || i % every > 0; });
     el(svg, "line", { x1: x(+slider.value), x2: x(+slider.value), y1: 28, y2: h, stroke: "var(--ink)", "stroke-width": 1.5 });
     const ends = curves.map((curve) => drawDots(svg, curve, x, y)).filter(Boolean);
     apart(ends, 18, y(0));
@@ -76,10 +82,10 @@ function drawDots(svg, { i, name, dots, old }, x, y) {
     for (const [a, b] of dots) {
         const bin = Math.round(a * 20);
         bins.set(bin, [...(bins.get(bin) || []), [a, b]]);
-        el(g, "path", { d: shape(i, 3.6), transform: `translate(${x(Math.min(a, MOST))},${y(b)})`, fill: "var(--c)", "fill-opacity": .45 });
+        el(g, "path", { d: shape(i, 3.6), transform: `translate(${x(a)},${y(b)})`, fill: "var(--c)", "fill-opacity": .45 });
     }
     const mean = (bin, k) => bin.reduce((sum, dot) => sum + dot[k], 0) / bin.length;
     const means = [...bins.values()].map((bin) => [mean(bin, 0), mean(bin, 1)]).sort((a, b) => a[0] - b[0]);
-    if (means.length > 1) el(g, "path", { d: `M${means.map(([a, b]) => `${x(Math.min(a, MOST))},${y(b)}`).join("L")}`, fill: "none", stroke: "var(--c)", "stroke-width": 2.5, "stroke-dasharray": dash(i) });
+    if (means.length > 1) el(g, "path", { d: `M${means.map(([a, b]) => `${x(a)},${y(b)}`).join("L")}`, fill: "none", stroke: "var(--c)", "stroke-width": 2.5, "stroke-dasharray": dash(i) });
     return means.length ? { i, name, old, y: y(means.at(-1)[1]) } : null;
 }

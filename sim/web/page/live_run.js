@@ -19,14 +19,16 @@ function timeOfRestart({ processes }, crash) {
     return names.length ? Math.max(...names.map((name) => restartOf(name) ?? Infinity)) : Infinity;
 }
 
-/* Returns when a failure begins and ends in a run, and the nodes of its first event; null if it does not happen. */
+/* Returns when a failure begins and ends in a run, and the nodes of its first event; null if it does not happen.
+ * `planned` is the time of its last event if that ends it.  A process may run again before. */
 function periodOf(run, name) {
     const events = run.events.filter(([failure]) => failure === name);
     if (!events.length) return null;
 
     const [, from, first, node, other] = events[0], [, last, kind] = events.at(-1);
-    const until = ENDING_EVENTS.includes(kind) ? last : kind === "process-crash" ? timeOfRestart(run, from) : Infinity;
-    return { from, until, node, other, isCommand: ENDING_EVENTS.includes(first) };
+    const planned = ENDING_EVENTS.includes(kind) ? last : Infinity;
+    const until = first === "process-crash" ? Math.min(planned, timeOfRestart(run, from)) : planned;
+    return { from, until, planned, node, other, isCommand: ENDING_EVENTS.includes(first) };
 }
 
 const pointsOf = (run, name) => run.series.filter(([own]) => own === name).map(([, time, value]) => [time, value]);

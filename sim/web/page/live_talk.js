@@ -59,6 +59,8 @@ function remarkOn(failure, run, period) {
         return isSame && from <= period.from && period.from < until;
     });
     if (isDownAlready) return "It is down already at that time.";
+    if (period.until < period.planned && period.planned < Infinity)
+        return `The scenario restarts the process before ${duration(period.planned)}. For a longer outage, let its host fail.`;
 
     const { chart } = talk.sequences[talk.runs.indexOf(run)] ?? {};
     return chart && period.from > chart.last ? `The sequence chart ends at ${duration(chart.last)}; the totals include this failure.` : "";
@@ -117,8 +119,9 @@ function showTalk({ runs, charts, numbers }) {
 }
 
 $("#kind").addEventListener("change", fillTargets);
-$("#break").addEventListener("click", () => {
-    if ($("#at").reportValidity()) send({ do: "break", kind: $("#kind").value, target: $("#target").value, at: 1000 * $("#at").value });
+$("#break").addEventListener("click", (event) => {
+    const isRepeated = event.detail > 1;        /* the second click of a double click */
+    if (!isRepeated && $("#at").reportValidity()) send({ do: "break", kind: $("#kind").value, target: $("#target").value, at: 1000 * $("#at").value });
 });
 $("#repair").addEventListener("click", () => send({ do: "repair" }));
 $("#keep").addEventListener("click", () => send({ do: "save" }));

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Drives the live page for calls and queues; usage: node talk.js DIRECTORY BANYAN SCENARIOS
 "use strict";
-const path = require("path"), { spawn } = require("child_process"), { once } = require("events");
+const path = require("path");
 const { Browser, result, done } = require("../page/browser.js");
+const { visit } = require("./visit.js");
 const [directory, banyan, scenarios] = process.argv.slice(2), browser = new Browser(path.join(directory, "driver.log"));
 
 const text = (selector) => browser.run(`return [...document.querySelectorAll(arguments[0])].map((e) => e.textContent).join("|").replace(/\\s/g, " ")`, selector);
@@ -90,6 +91,21 @@ async function callsAndQueues() {
     await browser.keep("later-failure");
 }
 
+/* The process "office" has restart = 0 s. */
+async function ownRestart() {
+    await clear(), await fail("process-crash", "office", 20), await restoreLast(50);
+    await shows(".run:first-of-type .totals li", /^caller: 100 of 100 calls completed/, "a process that restarts at once loses no call");
+    await shows("#failures p", /at 20 s, restored at 20 s\. The scenario restarts the process before 50 s/, "the list says why");
+    const bands = await browser.run(`return [...document.querySelectorAll(".curves rect")].map((band) => +band.getAttribute("width"))`);
+    result(bands.length && bands.every((width) => width === 2), "and the charts draw no outage", bands);
+
+    await clear(), await browser.run(`scrollTo(0, 0), window.sent = 0, socket.send = () => sent++`);
+    await browser.run(`for (const detail of [1, 2]) $("#break").dispatchEvent(new MouseEvent("click", { detail }))`);
+    result(await browser.run("return sent") === 1, "a double click adds one failure", "");
+    await browser.run("document.activeElement.blur()"), await browser.keys(" ");
+    result(await browser.comes("scrollY > 0"), "the space bar scrolls", "");
+}
+
 async function longRun() {
     await shows("#failures p", /at 10 s, restored at 11 s/, "the list knows that a process restarts by itself");
     await browser.run(`$(".row button").click()`);
@@ -114,29 +130,18 @@ async function oneHost() {
 
 const tandem = () => shows(".curves text", /q1.*q5|q5.*q1/, "each of several queues has its curve");
 
-async function visit(scenario, check) {
-    const server = spawn(banyan, ["live", "--no-browser", path.join(scenarios, "ipc", `${scenario}.ini`)], { stdio: ["ignore", "pipe", "inherit"] });
-    try {
-        const [said] = await once(server.stdout, "data");
-        await browser.ask("POST", "/url", { url: String(said).split("\n")[0] });
-        await browser.comes("talk.runs.length && live.drives"), await browser.settle();
-        await check();
-        const errors = (await browser.ask("POST", "/se/log", { type: "browser" })).filter((entry) => entry.level === "SEVERE");
-        result(!errors.length, `${scenario}: the console has no errors`, JSON.stringify(errors));
-    } finally {
-        server.kill();
-    }
-}
+const visitLesson = (name, check) => visit(browser, banyan, path.join(scenarios, "ipc", `${name}.ini`), check);
 
 (async () => {
     await browser.start(path.join(directory, "profile"));
     try {
         await browser.size(1280, 720);
-        await visit("rpc-server-crash", serverCrash);
-        await visit("rpc-against-queues", callsAndQueues);
-        await visit("amqp-consumer-crash", longRun);
-        await visit("queue-competing-consumers", oneHost);
-        await visit("queue-tandem", tandem);
+        await visitLesson("rpc-server-crash", serverCrash);
+        await visitLesson("rpc-against-queues", callsAndQueues);
+        await visitLesson("rpc-against-queues", ownRestart);
+        await visitLesson("amqp-consumer-crash", longRun);
+        await visitLesson("queue-competing-consumers", oneHost);
+        await visitLesson("queue-tandem", tandem);
     } finally {
         await browser.stop();
     }

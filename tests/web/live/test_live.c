@@ -347,6 +347,32 @@ static void all_members_stay_subscribed(void)
     live_world_free(world);
 }
 
+/* Plumtree learns, so its group also gets the publications since the crash. */
+static void a_failure_ages_up_to_two_minutes(void)
+{
+    static const struct { const char *message, *age; } steps[] = {
+        { "{\"do\":\"fail\",\"nodes\":[1],\"at\":0}", "1000.0" },
+        { "{\"do\":\"publish\"}", "1000.0" },
+        { "{\"do\":\"publish\"}", "3000.0" },
+        { "{\"do\":\"fail\",\"nodes\":[2],\"at\":1500}", "-1500.0" },
+        { "{\"do\":\"publish\"}", "2500.0" },
+        { "{\"do\":\"revive\",\"nodes\":[2],\"at\":999000}", "-999000.0" },
+        { "{\"do\":\"publish\"}", "1000.0" },
+    };
+    LiveWorld *world = open_flood("group = g\n[overlay]\nkind = ring\nnodes = 6\n[group g]\nmembers = 0..4\n"
+                                  "[variant a]\nprotocol.kind = plumtree\n");
+    for (size_t i = 0; i < G_N_ELEMENTS(steps); i++) {
+        g_autoptr(GPtrArray) answers = ask(world, steps[i].message);
+        g_autofree char *age = list_of(said(answers, "spread"), "age");
+        g_assert_cmpstr(age, ==, steps[i].age);
+    }
+
+    g_autoptr(GPtrArray) saved = ask(world, "{\"do\":\"save\"}");
+    g_assert_nonnull(strstr(said(saved, "scenario"), "workload.since.group = g"));
+    g_assert_nonnull(strstr(said(saved, "scenario"), "publications = 60"));
+    live_world_free(world);
+}
+
 static void the_size_is_that_of_the_runs_shown(void)
 {
     static const struct { const char *sections, *note; } rows[] = {
@@ -526,6 +552,7 @@ int main(int argc, char **argv)
     g_test_add_func("/live/a_change_replaces_the_later_ones_of_its_node", a_change_replaces_the_later_ones_of_its_node);
     g_test_add_func("/live/the_reason_is_the_failure_that_did_harm", the_reason_is_the_failure_that_did_harm);
     g_test_add_func("/live/the_chart_takes_only_dots_and_has_a_limit", the_chart_takes_only_dots_and_has_a_limit);
+    g_test_add_func("/live/a_failure_ages_up_to_two_minutes", a_failure_ages_up_to_two_minutes);
     g_test_add_func("/live/group", the_page_publishes_to_a_fixed_group);
     g_test_add_func("/live/all_members_stay_subscribed", all_members_stay_subscribed);
     g_test_add_func("/live/the_lesson_shows_what_it_says", the_lesson_shows_what_it_says);
