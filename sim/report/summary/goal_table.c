@@ -51,9 +51,23 @@ static void add_headings(Table *table, const Samples *samples, const Verdict *go
 
 /* ---- cells ---- */
 
-/* Returns the marks of the value and of its row. */
-static guint add_value(Table *table, const Samples *samples, const Expect *goal, const RowVerdict *worst)
+/* "Met in every case" must not hide that another case than the quoted one is overloaded, or omits publications. */
+static guint caveats_of_cases(const Samples *samples, const Expect *goal, const GoalCell *cell)
 {
+    guint marks = 0;
+    for (guint point = 0; cell->cases > 1 && !cell->missed_cases && point < samples->points->len; point++) {
+        RowId row = { cell->worst.row.variant, point };
+        marks |= marks_of_row(samples, row.variant, row.point) & MARKS_OVERLOAD;
+        if (goal_omits_publications(goal, samples, row))
+            marks |= 1U << MARK_ABSENCE;
+    }
+    return marks;
+}
+
+/* Returns the marks of the value and of its rows. */
+static guint add_value(Table *table, const Samples *samples, const Expect *goal, const GoalCell *cell)
+{
+    const RowVerdict *worst = &cell->worst;
     RowId row = worst->row;
     if (isnan(worst->observed.value)) {
         table_add(table, worst->lacks_receivers ? "no receiver" : "no value");
@@ -62,16 +76,18 @@ static guint add_value(Table *table, const Samples *samples, const Expect *goal,
 
     guint marks =
         cell_beside_goal(samples, row.variant, row.point, worst->metric).marks & (MARKS_STARRED | MARKS_LOWER_BOUND);
-    guint overload = marks_of_row(samples, row.variant, row.point) & MARKS_OVERLOAD;
+    marks |= marks_of_row(samples, row.variant, row.point) & MARKS_OVERLOAD;
+    marks |= caveats_of_cases(samples, goal, cell);
+
     g_autofree char *number =
         goal_value_text(goal, worst->observed.value, marks & MARKS_LOWER_BOUND, cell_scale(samples, goal->metric));
-    g_autofree char *symbols =
-        g_strconcat(summary_symbols((marks & MARKS_STARRED) | overload), worst->is_of_window ? WINDOW_MARK : "", NULL);
+    g_autofree char *symbols = g_strconcat(summary_symbols(marks & (MARKS_STARRED | MARKS_OVERLOAD)),
+                                           worst->is_of_window ? WINDOW_MARK : "", NULL);
     table_add_marked(table, number, symbols);
     if (worst->is_of_window)
         table_note(table, WINDOW_MARK, "The value is that of the %s, and not of the whole stream.",
                    headline_window_words(samples));
-    return marks | overload;
+    return marks;
 }
 
 static void add_verdict(Table *table, const Samples *samples, const GoalCell *cell)
@@ -105,7 +121,7 @@ static guint add_row(Table *table, const Samples *samples, const GArray *goals, 
     guint marks = 0;
     for (guint i = 0; i < goals->len; i++) {
         const Verdict *goal = goal_at(goals, i);
-        marks |= add_value(table, samples, goal->expect, &goal->cells[variant].worst);
+        marks |= add_value(table, samples, goal->expect, &goal->cells[variant]);
         add_verdict(table, samples, &goal->cells[variant]);
     }
 

@@ -59,6 +59,44 @@ write("sweep.ini", HEAD + DESIGNS + goal("one", "latency_max_ms", 500) + "[sweep
 check("cells" not in json.loads(banyan("run", "sweep.ini", "--format", "json").stdout)["expectations"][0],
       "a sweep has no such table")
 
+# ---- caveats of cases whose value is not quoted ----
+
+STREAM = """[scenario]
+replications = 1
+[network]
+latency = 10 ms
+upload = 1 Mbit/s
+[overlay]
+nodes = 11
+[protocol]
+kind = tree
+[workload news]
+kind = publish
+size = 1 kB
+rate = 2 /s
+duration = 5 s
+[expect complete]
+metric = delivery_ratio
+op = ge
+value = 99 %
+[case calm]
+"""
+
+# At 20 /s, the ten children of the star's center need 1.6 Mbit/s, and the one child in a chain a tenth.
+write("busy.ini", STREAM + "[case busy]\nworkload.news.rate = 20 /s\n" + DESIGNS)
+text("plot", "busy.ini", "--metric", "delivery_ratio")
+alone = read("results/busy/plots/goals.table.md")
+equal([row[:2] for row in markdown_tables(alone)[0].rows], [["chain", "100.0"], ["star", "100.0!"]],
+      "a goal that is met has the mark of overload, whichever case is overloaded")
+check("Overloaded" in alone, "the table explains the mark", alone)
+check(re.search(r"^Overload +for star with case busy", text("compare", "busy.ini"), re.MULTILINE),
+      "the answer says where, as it does without goals")
+
+write("away.ini", STREAM + "[case away]\nfailure.all.kind = crash\nfailure.all.fraction = 100 %\n"
+      "failure.all.at = 2.25 s\nfailure.all.recover-after = 1 s\n" + DESIGNS)
+equal([row[1] for row in markdown_tables(text("run", "away.ini", "--format", "markdown"))[-1].rows], ["100.0*"] * 2,
+      "it also has the mark of publications without a receiver")
+
 # ---- units of limits ----
 
 for metric, limit, number in [("bytes", "1.1 MB", 1100000), ("bytes", "2 KiB", 2048), ("latency_max_ms", "1.1 s", 1100),
