@@ -69,6 +69,11 @@ usual = text("run", write("usual.ini", STUDY.format("")))
 check(numbers(usual) <= numbers(text("run", "plain.ini", "--details")), "--details has the numbers of the usual tables")
 check(not numbers(usual) <= numbers(text("run", "plain.ini")), "without it, they are left out")
 
+write("two.ini", STUDY.format("answer = hops_mean") + "[workload sport]\nkind = publish\n")
+hint = re.search(r'"banyan run(.*?)" shows each', " ".join(text("compare", "two.ini").split()))
+check(hint and re.search(r"news +sport", text("run", "two.ini", *hint[1].split())),
+      "the command that `compare` names shows each workload", hint)
+
 wide = write("wide.ini", STUDY.format("answer = site_bytes, hops_mean, latency_mean_ms, latency_max_ms"))
 rows = terminal_rows(text("run", wide))
 check(len(rows) == 2 and len(values(rows[0])) == 5 and 0 < sum(bool(INTERVAL.fullmatch(cell)) for cell in rows[0]) < 5,
