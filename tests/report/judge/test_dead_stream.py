@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A goal covers the publications that had a receiver.  If all receivers die, the verdict says so."""
+"""A goal covers the publications that had a receiver.  If all receivers die, it is missed."""
 from by_hand import scenario
 from lab import banyan, end, equal
 
@@ -13,18 +13,18 @@ def screen(keys):
     return " ".join(banyan("run", scenario(keys), "--fresh").stdout.split())
 
 
-for metric, op, value, is_marked in [
+VARIANTS = "[variant receiver] [variant all] failure.f.nodes = 1..4; "
+for metric, op, value, is_missed in [
         ("latency_p99_ms", "le", "100 ms", True), ("latency_mean_ms", "le", "100 ms", True),
         ("latency_max_ms", "lt", "100 ms", True), ("percentile(30 %)", "le", "100 ms", True),
-        ("delivery_ratio", "ge", "99 %", False), ("within(100 ms)", "ge", "99 %", True),
-        ("delivery_ratio_before", "ge", "99 %", False), ("messages", "le", "1000", False)]:
-    goal = f"[expect g] metric = {metric}; op = {op}; value = {value}; "
-    said = screen(STREAM + CRASH + goal + "[variant receiver] [variant all] failure.f.nodes = 1..4; ")
-    equal(said.count(MARK), is_marked, f"{metric}: only a goal that the dead stream meets is marked")
+        ("delivery_ratio", "ge", "99 %", True), ("within(100 ms)", "ge", "99 %", True),
+        ("delivery_ratio_before", "ge", "99 %", True), ("messages", "le", "1000", False)]:
+    said = screen(STREAM + CRASH + f"[expect g] metric = {metric}; op = {op}; value = {value}; " + VARIANTS)
+    equal([said.count("all no receiver missed"), said.count("receiver no receiver")], [is_missed, 0],
+          f"{metric}: the dead stream misses a goal on deliveries or their times")
 
-said = screen(STREAM + CRASH + "[expect g] metric = latency_p99_ms; op = le; value = 100 ms; of = all; "
-              "[variant receiver] [variant all] failure.f.nodes = 1..4; ")
-equal(said.count('"g" leaves out'), 1, "an expectation without a verdict for each row gets a sentence")
+said = screen(STREAM + CRASH + "[expect g] metric = latency_p99_ms; op = le; value = 100 ms; of = all; " + VARIANTS)
+equal(said.count("Failed: g."), 1, "so it does outside the table of goals")
 
 said = screen(STREAM + "[expect g] metric = within(100 ms); op = ge; value = 99 %; [sweep] overlay.nodes = 5, 6; ")
 equal(said.count('The goal is at least 99 % for "delivered within 100 ms'), 1, "a share in time takes no article")
