@@ -6,7 +6,8 @@
 #include "ipc/host/drops.h"
 #include "registry.h"
 
-/* Returns what can stand between the model and the section in the name of a rare count. */
+/* Returns what can stand between the model and the section in the name of a rare count.  The stored view `outcome` lists
+ * these, so a further one needs a new schema. */
 static char **rare_outcomes(void)
 {
     g_autoptr(GStrvBuilder) outcomes = g_strv_builder_new();

@@ -105,12 +105,11 @@ says(0, "reach_99_ms leaves out misses, and its goal needs a coverage of 90 %; f
      "tune", reach)
 lenient = write("lenient.ini", REACH + "[expect share]\nmetric = reach_99_share\nop = ge\nvalue = 5 %\n")
 equal(ask("tune", lenient)["best"]["point"], {"protocol.fanout": 4}, "unless another goal names the share")
-for file, notes in (reach, 1), (lenient, 0):
+for file, status in (reach, 3), (lenient, 0):
     with open(file, encoding="utf-8") as whole:
         write(file, whole.read().replace("3, 4, 7, 8", "4, 7"))
     done = banyan("run", file, "--strict", "--format", "json")
-    equal((done.returncode, done.stderr.count("is met, but reach_99_ms counts only")), (0, notes),
-          f"`run` keeps its verdict, with {notes} notes")
+    equal(done.returncode, status, f"`run` agrees, with status {status}")
 
 # A node with k children must send k * 2 Mbit/s over 20.  The short stream meets the deadline also with 12 children.
 STREAM = ("[scenario]\ndeadline = 3 s\n[network]\nlatency = 30 ms\nupload = 20 Mbit/s\n[overlay]\nnodes = 30\n"

@@ -58,7 +58,7 @@ def poison():
 
 
 def limits():
-    counts = "consumer_taken amqp_over_limit amqp_dead_lettered amqp_dropped_delivery_limit consumer_poison_loops"
+    counts = "consumer_taken amqp_over_limit amqp_dead_lettered amqp_dropped_rejected consumer_poison_loops"
     equal(measure(counts, BROKER, REQUEUE, LIMIT, DEAD), (4, 1, 1, None, 0), "four deliveries, then a dead letter")
     equal(measure(counts, BROKER, CRASH, LIMIT, DEAD), (4, 1, 1, None, 0), "also with crashes")
     equal(measure(counts, BROKER, REQUEUE, LIMIT), (4, 1, None, 1, 0), "without an exchange for it, it is dropped")

@@ -82,8 +82,9 @@ static void a_failure_is_reported_with_its_line(Results *results, gconstpointer 
     g_autoptr(GError) error = expectation_error(results->plan, samples, verdicts, false);
     g_assert_error(error, SIM_ERROR, SIM_ERROR_EXPECTATION);
     g_assert_cmpint(sim_error_status(error), ==, 3);
-    g_assert_cmpstr(error->message, ==, "/nowhere/two.ini:31: [expect few-hops] hops_mean is 6, expected < 5 "
-                                        "(variant tree, fraction = 0.2)");
+    g_assert_cmpstr(error->message, ==, "/nowhere/two.ini:31: [expect few-hops] hops_mean is not met: 41.7 % arrive; "
+                                        "expected 90 % (variant tree, fraction = 0.1); to accept fewer, add an [expect] "
+                                        "for delivery_ratio");
 }
 
 #define CASE(name) g_test_add("/expectation/" #name, Results, "swept", results_set_up, name, results_tear_down)

@@ -25,7 +25,7 @@ static void a_listing_has_all_that_was_chosen(Results *results, gconstpointer un
     g_autofree char *text = document_terminal(document, SCREEN_WIDTH, false);
     static const char *const patterns[] = {
         ("hops_max: .*\ntree +9\\* +" INTERVAL_EQUAL_RUNS "\nmesh +9 +" INTERVAL_EQUAL_RUNS),
-        ("delivery_ratio: .*\ntree +60.0 +35.\\d to 80.\\d\nmesh +100.0 +" INTERVAL_EQUAL_RUNS),
+        ("delivery_ratio: .*\ntree +60.0 +50.0 to 70.0\nmesh +100.0 +" INTERVAL_EQUAL_RUNS),
         "latency_p99_ms: [^\n]*\\(ms\\)\n.*\ntree +391\\* .*\nmesh +2,600 ",
     };
     for (size_t i = 0; i < G_N_ELEMENTS(patterns); i++)

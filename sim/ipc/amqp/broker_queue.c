@@ -70,7 +70,7 @@ static void entry_drop(Queued *entry, IpcDrop reason)
 void broker_entry_dies(Queued *entry, AmqpDeathReason reason)
 {
     static const IpcDrop drops[] = { [AMQP_REJECTED] = IPC_DROP_REJECTED, [AMQP_EXPIRED] = IPC_DROP_EXPIRED,
-                                     [AMQP_MAXLEN] = IPC_DROP_MAXLEN, [AMQP_DELIVERY_LIMIT] = IPC_DROP_DELIVERY_LIMIT };
+                                     [AMQP_MAXLEN] = IPC_DROP_MAXLEN, [AMQP_DELIVERY_LIMIT] = IPC_DROP_REJECTED };
     BrokerQueue *queue = entry->queue;
     if (queue->set.dead_exchange && !queue->deleted) {
         broker_dead_letter(queue, entry->content, reason);

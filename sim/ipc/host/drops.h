@@ -23,8 +23,7 @@
     X(DEAD_LETTER_CYCLE, "dead-letter-cycle", "dead-letter cycle") \
     X(PROTOCOL, "protocol", "protocol error") \
     X(CRASH, "crash", "crash") \
-    X(DELETED, "deleted", "queue deleted") \
-    X(DELIVERY_LIMIT, "delivery-limit", "delivery limit reached")
+    X(DELETED, "deleted", "queue deleted")
 
 typedef enum {
 #define IPC_DROP_NAME(name, text, words) IPC_DROP_##name,

@@ -42,9 +42,9 @@ static const FigureCase cdf[] = {
 
     /* The runs have 40, 50 and 60 %, so the interval is ± 10 t(0.975, 2) / sqrt(3). */
     { "a node set has a band",
-      "x = cdf(latency); curves = sets; latency_mean_ms[nodes.x]: 10*3; delivery_ratio[nodes.x]: 4/10 5/10 6/10; "
-      "histogram latency[nodes.x]: 1e7*4 | 1e7*5 | 1e7*6; [nodes x]",
-      "mean: 0 50*2; low: ? 25.1586*2; high: ? 74.8414*2; says are the medians; says bands show" },
+      "x = cdf(latency); curves = sets; latency_mean_ms[nodes.x]: 10*5; delivery_ratio[nodes.x]: 4/10*2 5/10 6/10*2; "
+      "histogram latency[nodes.x]: 1e7*4 | 1e7*4 | 1e7*5 | 1e7*6 | 1e7*6; [nodes x]",
+      "mean: 0 50*2; low: ? 37.58336*2; high: ? 62.41664*2; says are the medians; says bands show" },
 
     { "the complement", "x = ccdf(hops);" HOPS "1*5 2*4 3",
       "x: 0 1 2 3; mean: 100 50 10*2; ylog: 1; ymin: 10; says above it; says above this" },

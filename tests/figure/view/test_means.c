@@ -95,12 +95,12 @@ static const FigureCase front[] = {
       "on the front: 0 1; hollow: 1 0; says front leaves out" },
     { "unless all are", FRONT AT(a, 1, 1) "delivery_ratio: 0.5;" AT(b, 2, 2) "delivery_ratio: 0.5",
       "on the front: 1 0; omits front leaves out; says below 99" },
-    { "intervals", FRONT AT(a, 9 10 11, 19 20 21) AT(b, 20 20 20, 10 10 10),
-      "low x: 7.51586 20; high x: 12.48414 20; low: 17.51586 10; high: 22.48414 10; ymax: 25; says lines" },
+    { "intervals", FRONT AT(a, 9 9 10 11 11, 19 19 20 21 21) AT(b, 20 20 20 20 20, 10 10 10 10 10),
+      "low x: 8.758336 20; high x: 11.241664 20; low: 18.758336 10; high: 21.241664 10; ymax: 25; says lines" },
     { "intervals in the unit of the axis",
-      "x = messages; y = latency_p50_ms; row a; messages: 1 1 1; latency_p50_ms: 19e3 20e3 21e3;"
-      "row b; messages: 2 2 2; latency_p50_ms: 10e3 10e3 10e3",
-      "low: 17.51586 10; high: 22.48414 10" },
+      "x = messages; y = latency_p50_ms; row a; messages: 1*5; latency_p50_ms: 19e3*2 20e3 21e3*2;"
+      "row b; messages: 2*5; latency_p50_ms: 10e3*5",
+      "low: 18.758336 10; high: 21.241664 10" },
     { "a missing value", FOUR "row e; messages: 5; row f; control_messages: 5", "says value: e, f" },
     { "none if no x is better", "x = publications; y = messages;" NEUTRAL, "omits Pareto" },
     { "or no y", "x = messages; y = publications;" NEUTRAL, "omits Pareto" },
@@ -162,11 +162,11 @@ static const FigureCase heat[] = {
 #define BARS(metric) "x = variant; y = bars(" #metric ");"
 
 static const FigureCase rows[] = {
-    { "an interval has the unit of its axis", ROWS(latency_p99_ms) "19000 20000 21000",
-      "value: 20; low: 17.51586; high: 22.48414; in words: 20; says horizontal lines" },
-    { "it ends at 0", ROWS(messages) "0 1 2", "low: 0; high: 3.48414" },
-    { "unless a run is negative", ROWS(messages) "-1 0 1", "low: -2.48414" },
-    { "a utilization can exceed 100 %", ROWS(upload_use_max) "1.9 2 2.1", "high: 224.8414" },
+    { "an interval has the unit of its axis", ROWS(latency_p99_ms) "19000*2 20000 21000*2",
+      "value: 20; low: 18.758336; high: 21.241664; in words: 20; says horizontal lines" },
+    { "it ends at 0", ROWS(messages) "0 0 1 2 2", "low: 0; high: 2.241664" },
+    { "unless a run is negative", ROWS(messages) "-1 -1 0 1 1", "low: -1.241664" },
+    { "a utilization can exceed 100 %", ROWS(upload_use_max) "1.9*2 2 2.1*2", "high: 212.41664" },
     { "equal runs have none", ROWS(messages) "5 5", "omits horizontal lines" },
     { "nor has a lower bound", ROWS(delivery_gap_max_ms) "5 9; delivery_gap_open: 1 1",
       "omits horizontal lines; says , this is a lower" },
@@ -181,8 +181,8 @@ static const FigureCase rows[] = {
       "x = section; y = consumer_taken; consumer_taken[p]: 1; consumer_taken[q]: 2; row b; consumer_taken[p]: 3; "
       "consumer_taken[q]: 4; [consumer q]; [consumer p]",
       "value: 2 1 4 3; omits Only the first" },
-    { "a bar has parts", BARS(messages) "messages: 9 10 11; payload_messages: 7*3; deliveries: 3 4 5",
-      "value: 10; share or parts: 4; says within 25 %" },
+    { "a bar has parts", BARS(messages) "messages: 9 9 10 11 11; payload_messages: 7*5; deliveries: 3 3 4 5 5",
+      "value: 10; share or parts: 4; says within 13 %" },
     { "bytes are pooled",
       BARS(bytes) "bytes: 100 500; payload_bytes: 50 250; useful_ratio: 20/50 60/250; deliveries: 1 3",
       "value: 150; share or parts: 20" },

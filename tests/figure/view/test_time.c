@@ -27,7 +27,7 @@ static const FigureCase steps[] = {
       "x: 0 2 2 4; mean: 4*2 2*2; says per second" },
     { "a sample has one point", "x = time; y = available; series available: 1 0.5", "x: 1 2; mean: 100 50" },
     { "bands end at the extreme runs", RATIO "0.6 | 0.8",
-      "mean: 70*2; low: 60*2; high: 80*2; says 2 runs; says lowest" },
+      "mean: 70*2; low: 60*2; high: 80*2; says 2 runs; says range" },
     { "a run with shorter steps counts once", RATIO "1 0.6 | 0.4" LONGER " WHERE run > 100", "x: 0 2; mean: 60*2" },
     { "a run without a value does not count", RATIO "1 - 1 | 0.5*3", "mean: 75*2 50*2 75*2; says averages the runs" },
     { "the axis ends at a near round time", RATIO "- 1*48", "xmin: 0; xmax: 50" },
