@@ -16,5 +16,5 @@ def answers(limit):
 first = answers("500 ms")
 equal(list(first), ["out"], "a search writes its answer")
 equal(answers("500 ms"), first, "the same question has no earlier answer")
-equal(answers("1 ms"), {"out/earlier/1": first["out"]}, "it moves with its runs, also if no protocol meets the new goal")
+equal(answers("1 ms"), {"out/earlier/1": first["out"]}, "it moves with its runs, also if no protocol is found")
 end()

@@ -25,8 +25,8 @@ equals "$(panels 2) $(panels 3)" "1 3" "and stacked in one column"
 draw limited "${chain[@]}" 'answer = delivery_ratio, hops_mean, publications' '[variant all]' '[variant near]' \
     'protocol.hop-limit = 2'
 equals "$(listed)" "summary spread hops overlay" "the metrics of answer that differ, and the map of a small overlay"
-equals "$(cells summary 1 'int($3 + 0.5) ($6 ? "*" : "")')" "100 50 3 2* 10 10 40 20* 1 1" \
-    "only the hops and the latency of a partial delivery are hollow"
+equals "$(cells summary 1 'int($3 + 0.5) ($6 ? "*" : "")')" "100 50 3 2* 10 10" \
+    "only the hops of a partial delivery are hollow"
 says summary 'successful deliveries only' "and the caption says what it omits"
 
 draw few "${chain[@]}" '[sweep]' 'overlay.nodes = 3, 4' 'network.latency = 20 ms, 50 ms'
@@ -42,7 +42,7 @@ says summary 'Latency: 30 ms\. Only 4 of the 8 ' "which the caption names"
 equals "$(grep -c 'sweep points' "$plots/summary.svg")" 0 "the figure itself has no caveat"
 
 # Three variants lose copies at random, at similar rates.  About 24 steps divide their 90 s.
-draw noisy '[scenario]' 'replications = 4' '[network]' 'latency = 1 ms' '[overlay]' 'kind = star' 'nodes = 9' '[protocol]' \
+draw noisy '[scenario]' 'replications = 5' '[network]' 'latency = 1 ms' '[overlay]' 'kind = star' 'nodes = 9' '[protocol]' \
     'kind = flood' '[workload w]' 'kind = publish' 'publications = 90' '[variant a]' 'network.loss = 10 %' '[variant b]' \
     'network.loss = 15 %' '[variant c]' 'network.loss = 20 %' '[plot t]' 'x = time'
 draws t 'grey: other curves' "noisy curves whose bands overlap get a panel each"

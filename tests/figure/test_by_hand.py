@@ -81,13 +81,13 @@ def failure_bands():
     check("nodes 1, 2 crash (at40)" in " ".join(texts("one")), "in one panel, a failure names its curve", texts("one"))
 
     draw("failure f.kind=crash; failure f.fraction=100 %; failure f.at=5.5 s", report=True)
-    check("before the failure" in drawn_words("overlay"), "an intact overlay says that the failure came later")
+    check("no member is up" in drawn_words("overlay"), "the overlay shows the failure")
     check("no receiver" in texts("summary") and page()[1]["metric"]["missing"] == ["no receiver"],
           "a missing value has its reason", texts("summary"))
 
 
 def judged_values():
-    draw("scenario.replications=3; overlay.kind=random-regular; overlay.arity=; overlay.degree=4; overlay.nodes=30",
+    draw("scenario.replications=5; overlay.kind=random-regular; overlay.arity=; overlay.degree=4; overlay.nodes=30",
          "failure f.kind=crash; failure f.count=1; protocol.kind=tree; protocol.repair=neighbor; protocol.recover=yes",
          "sweep.failure.f.count=1, 2, 3, 4; plot p.x=failure.f.count; plot p.y=delivery_ratio")
     rows = json.loads(Path("out/summary.json").read_text())["variants"]

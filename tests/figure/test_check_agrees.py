@@ -3,7 +3,8 @@
 from by_hand import scenario
 from lab import banyan, end, equal
 
-STUDY = ("[scenario] answer = quorum(67 %); [nodes far] members = 2..2; [failure f] kind = crash; nodes = 1; at = 4.5 s; "
+STUDY = ("[scenario] answer = quorum(67 %); [nodes far] members = 2..2; "
+         "[failure f] kind = crash; nodes = 1; at = 4.5 s; "
          "[sweep] overlay.nodes = 5, 6; workload.w.publications = 15, 16; [plot p] ")
 
 for wrong, right in (("x = time; y = quorum(67 %)", "x = variant; y = quorum(67 %)"),

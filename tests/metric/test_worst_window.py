@@ -39,7 +39,8 @@ def drawn_study(draw):
                             "kind = flood", "kind = broker; brokers = 2"])
     restart = draw.choice(["", "", "recover-after = 7 s; "])
     keys = f"[scenario] replications = 2; seed = {draw.randrange(1000)}; worst-window = {seconds} s; " \
-           f"[network] latency = uniform(10 ms, 100 ms); jitter = exponential(20 ms); loss = {draw.choice([0, 2])} %; " \
+           f"[network] latency = uniform(10 ms, 100 ms); jitter = exponential(20 ms); " \
+           f"loss = {draw.choice([0, 2])} %; " \
            f"[record] deliveries = yes; [overlay] kind = kary-tree; arity = 3; nodes = 30; [protocol] {protocol}; " \
            f"[workload w] publications = 120; interval = {draw.choice(['300 ms', 'exponential(500 ms)', '4 s'])}; " \
            f"[workload v] kind = publish; start = 3250 ms; publications = {draw.choice([4, 40])}; source = 3; " \
@@ -177,7 +178,8 @@ def interruption_of_sets():
 
 def headline():
     def first_row(keys):
-        return markdown_tables(text("run", scenario(keys), "-o", "out", "--fresh", "-j", 1, "--format", "md"))[0].rows[0]
+        shown = text("run", scenario(keys), "-o", "out", "--fresh", "-j", 1, "--format", "md")
+        return markdown_tables(shown)[0].rows[0]
 
     row = first_row(TREE + CRASH + "at = 50 s; recover-after = 4 s")
     equal([cell for cell in row if cell[0].isdigit()][:3],
@@ -203,7 +205,8 @@ def cache():
         return query("out")("SELECT wall_s FROM run WHERE variant = 'calm'")
 
     run(scenario(late), "-j", 1)
-    equal(update(late), update(late + "[variant other] failure.c.kind = crash; failure.c.nodes = 1; failure.c.at = 9 s"),
+    equal(update(late),
+          update(late + "[variant other] failure.c.kind = crash; failure.c.nodes = 1; failure.c.at = 9 s"),
           "a run is kept if another row fails earlier")
 
 

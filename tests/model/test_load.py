@@ -153,15 +153,15 @@ def growing_times() -> None:
         equal(simulate(*lines)["completion_growing"], wanted, f"{what}: the time {'grows' if wanted else 'is limited'}")
 
     pair = *OVERLOAD, "variant fast: producer.p.arrivals = 20 ms", "variant slow:"
+    share = "expect done: metric = completed_ratio; op = ge; value = 50 %"
     for goal, is_proven in ("op = le; value = 5 s", False), ("op = le; value = 5 s; against = fast", False), \
                            ("op = ge; value = 1 ms; against = fast", True):
-        output = run(file(*pair, f"expect e: metric = completion_mean_ms; of = slow; {goal}"), "--strict",
+        output = run(file(*pair, f"expect e: metric = completion_mean_ms; of = slow; {goal}", share), "--strict",
                      replications=6)[0]
         equal("not proven" not in output.lower(), is_proven, f"a goal keeps its exit status: {goal}")
     check("fast" in cells_of("compare", "out", "--metric", "completion_mean_ms")[0][-1][-1], "a growing time loses")
 
-    search = file(*pair, "expect e: metric = completion_p50_ms; op = le; value = 5 s",
-                  "expect done: metric = completed_ratio; op = ge; value = 50 %")
+    search = file(*pair, "expect e: metric = completion_p50_ms; op = le; value = 5 s", share)
     found = ask("tune", search, "--minimize", "work_planned", "--fresh", "-j", 1)
     equal([one["verdict"] for one in found["settings"]], ["meets", "not_proven"], "tune proves no growing time")
     strict = ("tune", search, "--minimize", "work_planned", "--strict", "--set", "producer.p.arrivals=8ms")

@@ -225,6 +225,13 @@ def resuming_clients():
            "[workload w] interval = 10 ms; publications = 900" + crash(5, "1 s", "recover-after = 3 s"),
            duplicates=0, delivery_ratio_all=1)
 
+    expect("a source that has moved gets no copy from its former broker",
+           "[scenario] seed = 12; [overlay] kind = complete; nodes = 12; "
+           "[network] latency = 40 ms; upload = 10 Mbit/s; "
+           "[protocol] kind = broker; brokers = 3; retain = 10 min; over = datagram; [workload w] interval = 10 ms; "
+           "publications = 900" + crash(2, "3 s", "recover-after = 3 s; keep-state = yes"),
+           delivery_ratio_all=1, **{"duplicates[nodes.clients]": 0})
+
     scenario(DEFAULT + "retain = 200 ms; [workload w] start = 100 ms" + crash(5, more="recover-after = 1.2 s"))
     check("retain = 200 ms is too small" in " ".join(text("why", "s.ini", "-j", 1).split()),
           "why knows that a publication has expired between two heartbeats")

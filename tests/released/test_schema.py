@@ -13,5 +13,6 @@ Path("released/results.db").write_bytes(gzip.decompress(min(last.glob("*/results
 then, now = query("released"), run(scenario(""), "-j", 1)
 DEFINITIONS = "SELECT name, sql FROM sqlite_master"
 changed = {name for name, _ in set(then(DEFINITIONS)) ^ set(now(DEFINITIONS))}
-check(not changed or now("PRAGMA user_version") > then("PRAGMA user_version"), "a changed schema has a new number", changed)
+check(not changed or now("PRAGMA user_version") > then("PRAGMA user_version"),
+      "a changed schema has a new number", changed)
 end()

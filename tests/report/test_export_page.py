@@ -54,7 +54,8 @@ def summary_names():
     page = documented("summary.json")
     equal(set(summary), top_fields("summary.json"), "the fields of summary.json")
     for parent in "variants", "expectations":
-        equal(keys_of(summary[parent]), members("summary.json", parent) - {"cells"}, f"the fields of {parent} in a sweep")
+        equal(keys_of(summary[parent]), members("summary.json", parent) - {"cells"},
+              f"the fields of {parent} in a sweep")
     equal(keys_of(summary["comparisons"]), set(page["comparisons[]"]) - {"compare"}, "the fields of comparisons")
     equal(keys_of(summary["variants"][0]["metrics"].values()), set(page["variants[].metrics.*"]) - {"summary.csv"},
           "the fields of a metric")

@@ -135,9 +135,11 @@ static void broker_forward(Node *self, NodeId from, Message message)
         if (shared->brokers[i] != node_id(self) && interest_holds(self, i, group))
             receivers[count++] = shared->brokers[i];
 
+    /* A source that has just moved is still a client of its former broker too. */
+    NodeId source = node_publication(self, message.publication)->source;
     for (uint32_t i = 0; i < view->count; i++) {
         NodeId child = view->children[i].node;
-        if (child != from && !is_broker(self, child) && node_is_subscribed(self, child, group))
+        if (child != from && child != source && !is_broker(self, child) && node_is_subscribed(self, child, group))
             receivers[count++] = child;
     }
 

@@ -10,13 +10,13 @@
 #include "report/judge/survivor_bias.h"
 #include "report/judge/time_goal.h"
 #include "report/stored/estimator.h"
+#include "report/stored/absence.h"
 #include "report/stored/headline.h"
 #include "report/stored/row_facts.h"
 #include "report/stored/times.h"
 #include "report/stored/unmeasured.h"
 #include "scenario/own/time_metrics.h"
 
-#define RECEIVERS_GONE "receivers_gone"
 #define OLD_EVENT "" /* in Samples.goal_facts, in place of a metric: the row has an event, but no windows */
 
 /* ---- kinds of goals ---- */
@@ -195,11 +195,7 @@ static void add_windows(GoalParts *parts, const Expect *goal, const Samples *sam
 static bool lacks_receivers(const Expect *goal, const Samples *samples, RowId row)
 {
     const MetricCases *cases = metric_cases(measure_find(goal->metric));
-    if (!is_delivery_ratio(cases ? cases->share : goal->metric) || !measure_is_built_in(RECEIVERS_GONE))
-        return false;
-
-    guint runs = samples_sums(samples, row, measure_of_same_part(RECEIVERS_GONE, goal->metric)).count;
-    return runs && runs == row_facts(samples, row.variant, row.point)->runs;
+    return is_delivery_ratio(cases ? cases->share : goal->metric) && absence_is_final(samples, row, goal->metric);
 }
 
 GoalParts goal_parts(const Expect *goal, const Samples *samples, RowId row)

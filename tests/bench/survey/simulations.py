@@ -12,7 +12,7 @@ OVERLAY_OF_PROTOCOL = {
     **dict.fromkeys("flood gossipsub managed-flood mesh-pull plumtree".split(), MESH),
 }
 TIMERS = {
-    "broker": "brokers=3;retain=10 min",
+    "broker": "brokers=3;retain=10 min;over=datagram",
     "plumtree": "timeout1=1 s;timeout2=500 ms;keep=10 s",
     "splitstream": "heartbeat=10 s;timeout=30 s;suspect-busy=yes",
 }
@@ -167,7 +167,7 @@ def deployments():
                          more="[nodes at];members=each(sites);"
                               "[failure f];kind=crash;nodes=nodes(at-1);at=2 s;recover-after=10 s")
 
-    designs = {"broker": partial(study, overlay=COMPLETE, protocol="broker;brokers=10;retain=10 min"),
+    designs = {"broker": partial(study, overlay=COMPLETE, protocol="broker;brokers=10;retain=10 min;over=datagram"),
                "two-tier": partial(study, overlay="two-tier;core=20;uplinks=2;attach=nearest")}
     for name, design in designs.items():
         yield Feature(f"{name}, quorum and each: nodes", 400, partial(design, sites=10))

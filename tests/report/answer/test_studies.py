@@ -94,7 +94,7 @@ def sweeps():
     has(block.lines["flood"], "overloaded (at 2.3|up to 3.5) Mbit/s$", "three copies of 1 Mbit/s fit into 5 Mbit/s")
 
     answer = by_hand("[failure f] kind = crash; at = 4.5 s; [variant a] [variant b] [sweep] failure.f.count = 0, 1")
-    has(answer.text, r"cover the publications sent from 4.5\ss on", "a point without a failure has the same period")
+    has(answer.text, r"cover the worst 10\ss", "a point without a failure has a window too")
 
 
 def swept_values():
@@ -195,8 +195,8 @@ def cheapest():
             "[expect e] metric = latency_mean_ms; op = le; value = 1 s; "
             "[variant a] [variant b] overlay.kind = ring; ")
     check("Cheapest" in lines_of(by_hand(goal)), "of two designs that meet the goal, the cheapest is named")
-    check("Cheapest" not in lines_of(by_hand(goal + "[variant c] network.loss = 50 %")),
-          "but none, if one meets it only for the deliveries that arrive")
+    has(lines_of(by_hand(goal + "[variant c] network.loss = 50 %"))["Cheapest"], "Missing the goal: c ",
+        "one that is fast only for the deliveries that arrive is not among them")
 
 
 def plotted_delivery():
@@ -204,7 +204,7 @@ def plotted_delivery():
     lines = ("[failure f] kind = crash; nodes = 1; at = 4.5 s; [sweep] network.latency = 10 ms, 20 ms; "
              "[plot p] x = network.latency; y = ")
     for y, covers_stream in ("misses(delivery_ratio)", True), ("delivery_ratio_failure", False):
-        equal(course(lines + y), "stays at 0.0 %", f"{y} means the column of the failure")
+        equal(course(lines + y), f"stays at {50.0 if covers_stream else 0.0} %", f"{y} has its column")
         text("plot", "out")
         caption = Path("out/plots/p.caption.md").read_text(encoding="utf-8")
         equal("whole stream" in caption, covers_stream, "and the caption says if the figure covers more")
@@ -269,7 +269,7 @@ def work():
 
 
 def conditions():
-    has(study("partition")["Delivery"], r"publications sent from [\d.]+ s on", "the period is that of the sending")
+    has(study("partition")["Delivery"], "in the worst 10 s", "the period is named")
     has(study("deadline-tight")["Deadline"], "120 ms", "the deadline is named")
     has(study("groups")["Unequal"], "in the number of receivers and the group .members..$", "so are unequal groups")
     has(study("sizes")["Unequal"], "in the workload .size..$", "and unequal sizes")
@@ -287,13 +287,13 @@ def conditions():
         "but with the variant, if only one is overloaded")
 
     lines = study("nofail")
-    has(lines["Delivery"], "^healthy reaches 100.0 % .* sent from 8 s on",
+    has(lines["Delivery"], "^healthy reaches 100.0 % .* in the worst 10 s",
         "a variant without a failure shares the period")
     check(min(numbers(lines["Speed"])) > 10, "and has times in it", lines)
 
     lines = lines_of(by_hand("[variant a] failure.f.kind = crash; failure.f.nodes = 1; failure.f.at = 4.5 s; "
                              "[variant b] failure.g.kind = churn; failure.g.session = 3 s; failure.g.downtime = 1 s"))
-    has(lines["Delivery"], r"^b reaches .* sent from 4.5 s on; a 0.0 %", "so does one with churn")
+    has(lines["Delivery"], r"^b reaches .* in the worst 10 s; a 50.0 %", "so does one with churn")
 
     answer = by_hand(RING + "network.loss = 0 %; network.latency = 0.01 s")
     equal(answer.conditions, {}, "a default or another spelling is no inequality")
@@ -389,11 +389,11 @@ def pending():
 def columns():
     crash = "[failure f] kind = crash; nodes = 1; at = 4.5 s; [variant a] [variant b] "
     answer = by_hand(crash + "[scenario] answer = delivery_ratio")
-    equal([numbers(line)[0] for _, line in answer.points[0].lines], [66.7, 0],
-          "`answer` adds the whole stream, with 10 of 15 deliveries, to the share of the failure")
+    equal([numbers(line)[0] for _, line in answer.points[0].lines], [66.7, 50],
+          "`answer` adds the whole stream, with 10 of 15 deliveries, to the worst window")
 
     answer = by_hand(crash + "[scenario] answer = delivery_ratio_failure")
-    has(answer.text, '"Delivered" covers the publications', "a single column has no times")
+    has(answer.text, '"Delivered" covers the worst', "a single column has no times")
 
     table = by_hand("[scenario] answer = latency_max_ms, hops_max; [sweep] overlay.nodes = 3, 6").table
     equal([list(map(numbers, table.rows[1])), len(table.rows[0])], [[[6], [100], [50], [30], [5]], 5],

@@ -38,7 +38,8 @@ def verdicts(keys, *goals):
 def ratios():
     missed = (False, CUT_OFF)
     whole = round((990 * 39 + 10 * 26) / (990 * 39 + 10 * 38), 9)
-    equal(verdicts(CRASH, "delivery_ratio; ge; 95 %", "delivery_ratio; within; 95 % .. 100 %", "delivery_ratio; ge; 60 %"),
+    equal(verdicts(CRASH, "delivery_ratio; ge; 95 %", "delivery_ratio; within; 95 % .. 100 %",
+                   "delivery_ratio; ge; 60 %"),
           [missed, missed, (True, CUT_OFF)], "a minimum must hold in the worst window, whose value it quotes")
     equal(verdicts(CRASH, "delivery_ratio; within; 95 % .. 99.9 %", "delivery_ratio; le; 99.9 %"), [(True, whole)] * 2,
           "other expectations describe the whole stream")
@@ -47,15 +48,18 @@ def ratios():
     equal(verdicts(CRASH + "[nodes low] members = 4..12", "delivery_ratio[nodes.low]; ge; 95 %",
                    "delivery_ratio[workload.w]; ge; 95 %"), [(False, round(6 / 9, 9)), missed],
           "sets and workloads have windows")
-    equal(verdicts(CRASH, "quorum(80 %); ge; 95 %", "quorum(60 %); ge; 95 %"), [(False, 0), (True, 1)], "so have quorums")
+    equal(verdicts(CRASH, "quorum(80 %); ge; 95 %", "quorum(60 %); ge; 95 %"), [(False, 0), (True, 1)],
+          "so have quorums")
 
     Path("late.csv").write_text("time,node,event\n0,a,up\n990,a,down\n2000,a,up\n")
-    equal(verdicts(TREE + "[failure t] kind = churn; trace = late.csv; nodes = 1", "delivery_ratio; ge; 95 %"), [missed],
+    equal(verdicts(TREE + "[failure t] kind = churn; trace = late.csv; nodes = 1", "delivery_ratio; ge; 95 %"),
+          [missed],
           "a trace can have the event")
 
 
 def times():
-    equal(verdicts(PAUSE, "latency_p99_ms; le; 100 ms", "latency_p99_ms; le; 510 ms", "latency_p99_ms; within; 0 ms .. 100 ms",
+    equal(verdicts(PAUSE, "latency_p99_ms; le; 100 ms", "latency_p99_ms; le; 510 ms",
+                   "latency_p99_ms; within; 0 ms .. 100 ms",
                    "latency_p90_ms; le; 20 ms", "percentile(95 %); le; 100 ms"),
           [(False, 510), (True, 510), (False, 510), (True, 20), (False, 500)], "percentiles of the slowest window")
     equal(verdicts(PAUSE, "latency_mean_ms; le; 50 ms", "within(100 ms); ge; 95 %", "within(100 ms); ge; 90 %"),
@@ -75,7 +79,8 @@ def cases():
           "a mean of under 90 % of the deliveries misses its goal, in the stream or in a window")
     equal([one["holds"] for one in found(early, mean, "delivery_ratio; ge; 60 %") +
            found(CRASH, mean, "delivery_ratio; ge; 60 %")], [True] * 4, "unless a goal on the ratio covers them")
-    equal(found(CRASH + "[sweep] failure.c.nodes = 1, 2", mean, "delivery_ratio; ge; 60 %; failure.c.nodes=1")[0]["holds"],
+    equal(found(CRASH + "[sweep] failure.c.nodes = 1, 2", mean,
+                "delivery_ratio; ge; 60 %; failure.c.nodes=1")[0]["holds"],
           False, "which counts only in its own rows")
     equal(found(CRASH, "quorum_time(80 %); le; 1 s")[0]["holds"], False, "the time to a quorum needs its cases too")
 

@@ -39,7 +39,7 @@ def has_event(variant):
 
 
 def long_mean(metric, variant):
-    """Returns None if hardly any run has the metric.  A goal on the delivery ratio must hold in the worst window too."""
+    """Returns None if hardly any run has the metric.  A goal on the delivery ratio holds in the worst window too."""
     if metric == "delivery_ratio" and has_event(variant):
         return min(mean_of_runs(metric, variant), mean_of_runs("delivery_ratio_worst", variant))
     return mean_of_runs(metric, variant)
@@ -54,7 +54,7 @@ def mean_of_runs(metric, variant):
 
 
 def long_share(variant, limit):
-    """The share of the expected deliveries that arrive within a limit in ms, in the stream or else in a worst window."""
+    """The share of the expected deliveries that arrive within a limit in ms, in the stream or a worst window."""
     parts = [("delivery_ratio", "latency")]
     if has_event(variant):
         parts += [("delivery_ratio_slowest", "latency_worst", "latency"),

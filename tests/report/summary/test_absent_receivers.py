@@ -17,7 +17,7 @@ def first_cells(done):
 
 
 def all_nodes_crash():
-    equal(first_cells(shown("fraction = 100 %"))[0], "100.0*", "the ratio of the worst window is marked")
+    equal(first_cells(shown("fraction = 100 %"))[0], "no receiver", "the worst window shows no ratio")
 
     done = shown("fraction = 100 %", "--metric", "delivery_ratio,delivery_ratio[workload.w],delivery_ratio_all")
     equal(first_cells(done), ["100.0*", "100.0*", "40.0"], "only the ratio of all members covers all publications")

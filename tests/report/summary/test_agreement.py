@@ -116,7 +116,7 @@ def is_equal_in_all_rows(name, rows):
 
 
 def check_in_time(table, rows):
-    """A share has the marks of the delivery ratio, and exceeds it at most by its rounding.  The stream is one window."""
+    """A share has the marks of the delivery ratio, and exceeds it only by rounding.  The stream is one window."""
     for line, row in zip(table.rows, rows, strict=True):
         ratio = row.cells["delivery_ratio"] + row.marks
         for share in filter(None, line[2:-1]):

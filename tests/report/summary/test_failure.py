@@ -31,7 +31,8 @@ def percents(variant: str, point: str = "%") -> tuple[float, float]:
     runs = [worst_window.recorded(rows, run).values()
             for run, in rows("SELECT id FROM run WHERE variant = ? AND point LIKE ?", variant, point)]
     return (100 * statistics.fmean(worst_window.reached(worst_window.lossiest(run)) for run in runs),
-            100 * statistics.fmean(sum(one.delivered for one in run) / sum(one.expected for one in run) for run in runs))
+            100 * statistics.fmean(sum(one.delivered for one in run) / sum(one.expected for one in run)
+                                   for run in runs))
 
 
 def means(metric: str) -> list[float]:

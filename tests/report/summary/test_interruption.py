@@ -147,7 +147,7 @@ def the_runs_together_show_a_lasting_loss():
                     "[variant back] failure.f.recover-after = 2 s")
     done = banyan("run", file, "-o", "out", "--fresh", "-j", 1)
     equal(query("out")("SELECT max(value) FROM metric WHERE name = 'interruption_open'"), [(0,)], "no run is open")
-    check(done.returncode == 3 and "still growing" in done.stderr, "but the goal fails", done.stderr)
+    check(done.returncode == 3 and "still growing" in " ".join(done.stdout.split()), "but the goal fails", done)
 
     tuned = json.loads(banyan("tune", file, "-o", "together", "-j", 1, "--format", "json").stdout)
     equal([setting["verdict"] for setting in tuned["settings"]], ["misses", "meets"], "also in tune")
@@ -183,8 +183,8 @@ def a_slower_winner_must_deliver_more():
 
 def the_source_has_one_overall_ratio():
     shown = document(RELAY + "; recover-after = 3 s [variant source] failure.f.nodes = 0 [variant relay] label = relay")
-    equal([row[1] for row in markdown_tables(shown)[0].rows], ["50.0", f"{100 * 6 / 9:.1f}"],
-          "three of the last six publications reach nobody")
+    equal([row[1] for row in markdown_tables(shown)[0].rows], ["70.0", "70.0"],
+          "three of ten publications reach nobody")
     equal(interruptions(shown), ["3.00", "3.00"], "the interruption counts these publications")
 
 
@@ -192,8 +192,9 @@ def an_empty_cell_names_its_cause():
     shown = document(RELAY + "[variant usual] label = usual [variant start] failure.f.at = 0 s "
                      "[variant after] failure.f.at = 9.5 s [variant early] failure.f.at = 30 ms "
                      "[variant all] failure.f.nodes = 1, 2")
-    equal(interruptions(shown)[1:], ["not mid-stream", "not mid-stream", "undefined", "no receiver"],
+    equal(interruptions(shown)[1:-1], ["not mid-stream", "not mid-stream", "undefined"],
           "each row says why it has no interruption")
+    check("no receiver" in markdown_tables(shown)[0].rows[-1], "also one without receivers", shown)
     check(any(note.startswith('"Not mid-stream" means') for note in markdown_notes(shown)), "a note explains it", shown)
 
 
@@ -221,10 +222,11 @@ def the_column_stays_without_a_value():
     check(len(stars) == 1 and f"{early} of 12" in stars[0], "the star's note counts the runs without a value", shown)
 
 
-def a_total_failure_has_no_overall_ratio():
+def a_total_failure_cannot_win():
     shown = document(RELAY + "[variant all] failure.f.nodes = 1, 2 [variant relay] label = relay")
-    overall = [row[1].rstrip("*") for row in markdown_tables(shown)[0].rows]
-    equal(overall, ["no receiver", "0.0"], "the crash of all receivers does not look best")
+    equal([row[1] for row in markdown_tables(shown)[0].rows], ["no receiver", "40.0"], "the crash of all has no ratio")
+    equal(ask("compare", "out", "--metric", "delivery_ratio_worst")["comparisons"][0]["difference"], None,
+          "and no difference")
 
 
 def a_winner_outside_the_failure_has_a_note() -> None:
@@ -254,8 +256,8 @@ def a_detected_warmup_can_hide_the_failure():
 def goals_need_a_recovery():
     metric = "interruption_ms"
     done = banyan("run", scenario(SOMETIMES + GOAL.format(metric, "le", 60000)), "-o", "out", "--fresh", "-j", 1)
-    check(done.returncode == 3 and f"{relay_crashes()} of 12 runs never recover" in done.stderr,
-          f"an upper limit on {metric} fails if a run never recovers", done.stderr)
+    check(done.returncode == 3 and f"{relay_crashes()} of 12 runs never recover" in " ".join(done.stdout.split()),
+          f"an upper limit on {metric} fails if a run never recovers", done)
 
     text("report", "out", "--format", "md")
     report = Path("out/report.md").read_text(encoding="utf-8")
@@ -321,7 +323,7 @@ the_runs_together_show_a_lasting_loss()
 a_slower_winner_must_deliver_more()
 an_undefined_interruption_gets_no_guessed_cause()
 the_column_stays_without_a_value()
-a_total_failure_has_no_overall_ratio()
+a_total_failure_cannot_win()
 a_generous_limit_never_wins()
 the_source_has_one_overall_ratio()
 an_empty_cell_names_its_cause()

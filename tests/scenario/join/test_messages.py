@@ -165,7 +165,9 @@ check(PLOT in joined and "[plot q]" in joined and RATIO in joined and "second" n
       joined)
 pair(PLOT + RATIO, PLOT + RATIO)
 equal(banyan("check", "a.ini", "b.ini").stderr, "", "equal sections get no note")
-save("b.ini", COMMON, MESH.replace("30", "40"), "[plot chart]\nx = sequence\nnodes = 0, 35\n")
+RECORDED = "[record]\nsequence = yes\n"
+save("a.ini", COMMON, TREE, RECORDED)
+save("b.ini", COMMON, MESH.replace("30", "40"), RECORDED, "[plot chart]\nx = sequence\nnodes = 0, 35\n")
 equal(banyan("check", "a.ini", "b.ini").returncode, 0, "a chart can name nodes that only its own file has")
 
 
