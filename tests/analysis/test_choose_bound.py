@@ -9,7 +9,7 @@ QUESTION = (NETWORK + "[scenario]\nreplications = 10\ndrain = 1 s\n[overlay]\nki
             "[workload w]\nkind = publish\npublications = 5\ninterval = 1 s\n"
             "[expect gap]\nmetric = delivery_gap_max_ms\nop = le\nvalue = 100 s\n"
             "[expect reach]\nmetric = delivery_ratio\nop = ge\nvalue = 10 %\n"
-            "[failure f]\nkind = link-cut\nlinks = 0-1\nat = 1.5 s\n")
+            "[failure f]\nkind = partition\nnodes = 1\nat = 1.5 s\n")
 
 
 def choose(lines, directory, *options):

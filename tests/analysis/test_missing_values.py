@@ -23,5 +23,5 @@ says(3, "has a delivery to count", "which `choose` says, although other seeds sp
 
 early = write("early.ini", CHAIN + CRASH + "nodes = 2\nat = 2.5 s\n"
               "[failure l]\nkind = loss\nloss = 100 %\nuntil = 1.5 s\n")
-says(0, "earlier publications have misses", "an empty table of `why` hides no loss", "why", early)
+says(0, "Why deliveries were missed", "`why` counts the losses before a crash", "why", early)
 end()

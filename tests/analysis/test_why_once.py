@@ -64,11 +64,12 @@ equal(sorted(counts.values()), [1] * 8 + [2], "only a run that is chosen by comp
 CUTS = "".join(f"[failure c{leaf}]\nkind = link-cut\nlinks = 0-{leaf}\n" for leaf in (2, 3, 4))
 run(scenario(STAR, f"fanout = 4\n{CUTS}", "replications = 1\ndrain = 10 ms"), *PLUGIN)
 equal(ask("why", "out", *PLUGIN)["causes"], {"link_cut": 9, "run_ended": 1}, "few misses are in flight")
-equal(len(simulations("why", "out")), 1 + 1 + 2, "the run, one without all cuts, a doubled fanout and a longer drain")
+equal(len(simulations("why", "out")), 1 + 1 + 3,
+      "the run, one without all cuts, a doubled fanout, extra links and a longer drain")
 
 # Leaf 1 crashes while its first copy is on the way, and nothing is missed afterwards.
 run(scenario(STAR, "[failure c]\nkind = crash\nat = 1010 ms\nnodes = 1\n"), *PLUGIN)
-equal(len(simulations("why", "out")), 1 + 1, "misses only before the failure: one run, and one without the crash")
+equal(len(simulations("why", "out")), 4 + 1, "misses before the failure count: each run, and one without the crash")
 equal([sum(one["missed"].values()) for one in ask("why", "out", *PLUGIN)["mechanisms"][0]["runs"]], [1] * 4,
       "JSON has these misses for all runs")
 

@@ -44,6 +44,7 @@ RECIPES = [
      lambda m: m["delivery_ratio_stayed"] == 1),
     ("two retries", [0, 1, 2], "[network] loss = 5 %", lambda m: m["delivery_ratio"] > 0.99),
 
+    ("extra links", [0, 1], "", lambda m: abs(m["messages_per_delivery"] - 1.5) < 0.01),
     ("picks 8 peers", [0, 1], "", lambda m: 14 < m["messages_per_delivery"] < 15.1),
     ("scale-free", [2, 3], "", lambda m: m["out_degree_max"] > 16 and m["messages_per_delivery"] < 3.1),
     ("your graph", [0, 1], "[overlay] nodes = 3", lambda m: m["deliveries"] == 10 * 2),
@@ -70,6 +71,8 @@ RECIPES = [
     ("join and leave", [0, 1, 2], "[workload news] {3}", lambda m: 0.1 < m["deliveries"] / (10 * NODES) < 0.3),
 
     ("^restarts", [0, 1, 2, 3], LONGER, lambda m: m["failure_NAME_nodes"] == 20),
+    ("rolling restart", [0, 1, 2, 3], LONGER, lambda m: m["failure_NAME_downs"] == 3),
+    ("clean shutdown", [0, 1, 2], "[variant tree] protocol.{3}", lambda m: m["failure_NAME_nodes"] == 5),
     ("different times", [0, 1, 2], "[workload news] publications = 310", lambda m: m["failure_NAME_nodes"] == 20),
     ("among some", [0, 1, 2], "", lambda m: m["failure_NAME_nodes"] == 3),
     ("among some", [0, 2, 3], "[group NAME] members = 1..30", lambda m: m["failure_NAME_nodes"] == 10),

@@ -106,7 +106,7 @@ shows 0 'source had not joined yet. Set a later start' "a source that has not jo
 ! grep -q spare <<< "$output"; outcome $? "gets no advice about failures"
 
 # ---- intervals ----
-shows 0 'met \([^);]*\)\. Not proven: .*no-miss-seen.ini:16: \[expect seven-nines\] is met, but not proven: 10 runs support 99.9926 %' \
+shows 0 '100.0 not proven .*no-miss-seen.ini:16: \[expect seven-nines\] is met, but not proven: 10 runs support 99.9926 %' \
     "seven nines hold, with a note" said no-miss-seen
 is no-miss-seen delivery_ratio 'mean == 1 && high == 1 && (low ^ 49900 - 0.025) ^ 2 < 1e-8'
 outcome $? "without a miss, the interval ends where no miss has the probability 2.5 %"

@@ -149,7 +149,7 @@ y = queue_queued
 y = bars(work_not_received)
 """
 draw(QUEUE.format(runs=2, arrivals="100 /s"))
-has("backlog", ["cut at the lowest and the highest run"], "two runs have intervals wider than their range")
+has("backlog", ["range of the runs"], "two runs show their range")
 check("messages not received" in texts("lost"), "an axis says what it counts", str(texts("lost")))
 lacks("lost", ["items"], "and so does its caption")
 draw(QUEUE.format(runs=2, arrivals="10 ms"))

@@ -97,7 +97,7 @@ def report():
     run(write("b.ini", BASE + "at = 0 s\n"), "-j", 1, "--set", "scenario.answer=latency_max_ms")
     text("report", "out")
     starred = [any(cell.endswith("*") for cell in row) for row in page_rows("results")]
-    equal((starred, page()[1]["metric"]["hollow"]), ([True, False] * 2, [1, 0]), "the report has the same marks")
+    equal((starred, page()[1]["metric"]["hollow"]), ([True, False], [1, 0]), "the report has the same marks")
 
 
 def recovery():

@@ -98,7 +98,7 @@ static void the_caption_stands_next_to_the_figure(Made *made, gconstpointer unus
     g_assert_true(g_str_has_prefix(md, "Delivery ratio versus nodes crashed"));
     g_assert_nonnull(strstr(md, "The network has 1,000 nodes"));
     g_assert_nonnull(strstr(md, " at 0 s and stay down"));
-    g_assert_nonnull(strstr(md, "Means of 4 runs; bands show the range of the runs."));
+    g_assert_nonnull(strstr(md, "Means of 4 runs; bands show 95 % confidence intervals."));
     g_assert_true(g_str_has_prefix(tex, "\\caption[{Delivery ratio"));
     g_assert_nonnull(strstr(setup, "One path \\& 1~\\%."));
     g_assert_nonnull(strstr(tex, ".}"));

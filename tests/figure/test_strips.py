@@ -94,7 +94,7 @@ def choice() -> None:
     done = draw(CHAIN + "[variant long]; [variant short] workload.w.publications = 15; [variant early] "
                 "failure.f.at = 0 s; [plot all] " + STRIPS + "[plot none] variants = early; " + STRIPS +
                 "[plot list] x = time; y = interruption_ms, messages")
-    check(not is_drawn() and {"not mid-stream", "not drawn"} <= set(texts("all")), "so is a row without a value",
+    check(not is_drawn() and "early" not in texts("all"), "so is a row without a value, which has no strip",
           str(texts("all")))
     check(any(words.endswith(" 15 s") for words in texts("all")), "a shorter stream says when it ends")
     check("y = delivery_ratio" in done.stderr and "of its own" in done.stderr, "errors have a remedy", done.stderr)

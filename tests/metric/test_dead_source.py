@@ -69,9 +69,9 @@ def churn():
 
 
 def searches():
-    """A takeover after 1, 3 or 8 s misses as many publications: 2 of 60 are too many."""
+    """A takeover after 1, 3 or 8 s misses as many publications: 2 of the worst 10 are too many."""
     study = (CRASH + "[workload w] publications = 60; standby = 5; [sweep] workload.w.takeover-after = 8 s, 1 s, 3 s; "
-             "[expect e] metric = delivery_ratio; op = ge; value = 97 %")
+             "[expect e] metric = delivery_ratio; op = ge; value = 85 %")
     says(0, "takeover-after = 1 s", "`tune` picks the fastest takeover", "tune", scenario(study))
 
     answer = ask("why", scenario(CRASH))

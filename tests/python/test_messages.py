@@ -18,7 +18,7 @@ if "built without Python" in banyan("list", "protocols", "--plugin", f"{HERE}/cl
 
 PAIR = write("pair.ini", "[scenario]\nreplications = 1\nduration = 175 ms\n[network]\nlatency = 10 ms\n[overlay]\n"
              "kind = complete\nnodes = 2\n[protocol]\nkind = mine\n[workload w]\nkind = publish\npublications = 1\n"
-             "[plot chart]\nx = sequence\n")
+             "[plot chart]\nx = sequence\n[record]\nsequence = yes\n")
 RECORD = "--set=record.messages=yes", "--set=record.sequence=yes"
 HEAD = """import collections, dataclasses, enum, banyan
 class Step(enum.Enum):

@@ -52,8 +52,8 @@ run(CRASH + "fraction = 100 %")
 shows(banyan("plot", "r"), "no run has a delivery ratio.* No receiver was up", "plot explains a missing delivery ratio")
 
 shows(run("publications = 1", "--set", "scenario.duration=5ms"), r">0\.0", "a pending first delivery gives a bound")
-shows(run(CRASH + "nodes = 14; at = 3 s; recover-after = 2 s", "--set", "scenario.duration=9015ms"), r">87\.5",
-      "84 of 96 deliveries from a failure on, with 12 pending, are a bound")
+shows(run(CRASH + "nodes = 14; at = 3 s; recover-after = 2 s", "--set", "scenario.duration=9015ms"), r">91\.3",
+      "126 of 138 deliveries, with 12 pending, are a bound")
 
 shows(run(CRASH + "at = 3 s; [variant a]; failure.f.fraction = 40 %; [variant b]; failure.f.count = 1"),
       "a 40 % .* b 1 node ", "the share of one variant does not stand for all")

@@ -84,14 +84,9 @@ def what_is_judged():
     check(status == 0 and high - low <= 6.2, "precision applies to the printed interval, apart from rounding", screen)
 
     for metric in "latency_p50_ms", "all_messages_per_delivery":
-        rows = []
-        for answer in "", f"answer = {metric}":
-            said(f"{answer}; {RANDOM}; loss = 10 %; {TREE}; {ONE}")
-            table, = markdown_tables(text("run", "s.ini", "-o", "out", "--format", "md"))
-            rows += table.rows
-        added = [cell for cell in rows[1] if cell not in rows[0]]
-        check(len(rows[1]) == len(rows[0]) + 1 and INTERVAL.fullmatch(*added),
-              f"answer gives {metric} an interval, beside the column that shows it", rows)
+        said(f"answer = {metric}; {RANDOM}; loss = 10 %; {TREE}; {ONE}")
+        row, = markdown_tables(text("run", "s.ini", "-o", "out", "--format", "md"))[0].rows
+        check(len(row) == 4 and INTERVAL.fullmatch(row[-1]), f"answer gives {metric} an interval", row)
 
     costly = f"answer = all_messages_per_delivery; {RANDOM}; {TREE}; {STREAM}"
     _, alone = said(costly.replace(RANDOM, f"{RANDOM}; loss = 20 %"))

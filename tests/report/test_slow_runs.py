@@ -68,7 +68,9 @@ check(is_proven(**MESH), "a flood overtakes slow nodes")
 check(is_proven(failure="kind = slow\nnodes = 1, 7\nfactor = 5"), "named nodes are slow in every run")
 check(is_proven(failure=OF_SET + "1, 7"), "so is a set of named nodes")
 check(is_proven(failure="kind = slow\ncount = 0\nfactor = 5", goal=limit("latency_mean_ms", 30)), "no node is slow")
-check(is_proven(failure="kind = crash\ncount = 1", goal=limit("latency_mean_ms", 30)), "a crash delays nothing")
+ANY_SHARE = "\n[expect share]\n" + limit("delivery_ratio", "1 %", "ge")
+check(is_proven(failure="kind = crash\ncount = 1", goal=limit("latency_mean_ms", 30) + ANY_SHARE),
+      "a crash delays nothing")
 check(is_proven(goal=limit("latency_mean_ms", 1, "ge")), "a slow run cannot miss a lower limit")
 check(is_proven(goal=limit("messages", 15)), "nor a goal on the cost")
 
@@ -92,7 +94,7 @@ check(not is_proven("--seed", 2, protocol=RECOVERS, **RARE), "crashed leaves do 
 # The tree recovers every copy within seconds.  Without a late one, the share in time is the same in all runs.
 for what, failure, loss in (("losses", "kind = crash\ncount = 0", "1 %"),
                             ("crashes", "kind = crash\ncount = 6\nat = 1 s", "0 %")):
-    options = "--set=workload.news.publications=30", f"--set=network.loss={loss}"
+    options = "--set=workload.news.publications=30", f"--set=network.loss={loss}", "--set=scenario.worst-window=30 s"
     check(is_proven(*options, protocol=RECOVERS, failure=failure, goal=limit("latency_p99_ms", "1 h")),
           f"runs that have recovered from many {what} prove a limit that no delivery comes near")
 

@@ -60,6 +60,8 @@ static Wording wording_of_metric(const Samples *samples, const char *metric)
         return (Wording){ "Cost", "", { "sends", "send" }, "", "", " bytes per byte delivered" };
     if (g_str_equal(metric, HEADLINE_END) && measure_is_built_in(metric))
         return (Wording){ "At the end", "", { "reaches", "reach" }, "", "", " of the receivers" };
+    if (g_str_equal(metric, "late_ratio") && measure_is_built_in(metric))
+        return (Wording){ "Late", "", { "delivers", "deliver" }, "", "", " too late" };
     if (is_interruption(metric))
         return (Wording){ "Interruption", "", has, "", "", " per receiver" };
     if (g_str_equal(metric, HEADLINE_GAP) && measure_is_built_in(metric))

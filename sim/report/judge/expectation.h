@@ -61,7 +61,7 @@ double expectation_cases(const char *metric);
 
 /* Returns the metric that gives this share; it lives as long as `samples`.  Returns NULL if the goal counts all cases,
  * or if another expectation for this variant and sweep point names the share. */
-const char *expectation_share(const Expect *expect, const Samples *samples, RowId row);
+const char *expectation_share(const Expect *goal, const Samples *samples, RowId row);
 
 /* Returns notes (char *) on expectations that are met without a proof or with too few cases, and on named metrics without
  * a value. */

@@ -82,8 +82,8 @@ def unchanged_exports():
     equal(are_rewritten(), (False, first), "a second run leaves the exports, and prints the same")
     check(are_rewritten("--replications", 1)[0] and are_rewritten()[0], "other replications, and back")
 
-    alter("r", "UPDATE metric SET value = 0.5 WHERE name = 'delivery_ratio'")
-    check(are_rewritten()[0] and delivery_ratio("r") == 0.5, "the exports follow an edit of the database")
+    alter("r", "UPDATE metric SET value = 0.995 WHERE name = 'delivery_ratio'")
+    check(are_rewritten()[0] and delivery_ratio("r") == 0.995, "the exports follow an edit of the database")
 
     wanted = exports("r")
     for damage in lambda: os.remove("r/quantiles.csv"), lambda: write("r/summary.json", "{}"):

@@ -28,17 +28,18 @@ static const FigureCase panels[] = {
       "mean: 100 50 20; says for each node set" },
 };
 
-/* Runs with a standard deviation of 1 have the interval ± t(0.975, 2) / sqrt(3) = 2.48414. */
+/* Five runs with a standard deviation of 1 have the interval ± t(0.975, 4) / sqrt(5) = 1.241664. */
 static const FigureCase bands[] = {
-    { "they end at 0", ONE(messages, "0 1 2", "9 10 11"),
-      "low: 0 7.51586; high: 3.48414 12.48414; ymax: 15; bands: 1; marked: 1; in words: 1 10; says bands show" },
-    { "unless a run is negative", ONE(messages, "-1 0 1", "5*3"), "low: -2.48414 5" },
-    { "or at a logarithmic axis", ONE(messages, "1 2 3", "5*3") "y-scale = log",
+    { "they end at 0", ONE(messages, "0 0 1 2 2", "9 9 10 11 11"),
+      "low: 0 8.758336; high: 2.241664 11.241664; bands: 1; marked: 1; in words: 1 10; says bands show" },
+    { "unless a run is negative", ONE(messages, "-1 -1 0 1 1", "5*5"), "low: -1.241664 5" },
+    { "or at a logarithmic axis", ONE(messages, "1 1 1 1 6", "5*5") "y-scale = log",
       "low: 1 5; says goes down to 0; omits not drawn; draws log scale" },
     { "equal runs have none", ONE(delivery_ratio, "1/2*3", "2/2*3"), "low: 50 100; high: 50 100; omits bands" },
-    { "they have the unit of the axis", ONE(latency_p99_ms, "19000 20000 21000", "30000*3"),
-      "low: 17.51586 30; high: 22.48414 30" },
-    { "a utilization can exceed 100 %", ONE(upload_use_max, "1.9 2 2.1", "1*3"), "high: 224.8414 100; says Limit" },
+    { "they have the unit of the axis", ONE(latency_p99_ms, "19000*2 20000 21000*2", "30000*5"),
+      "low: 18.758336 30; high: 21.241664 30" },
+    { "a utilization can exceed 100 %", ONE(upload_use_max, "1.9*2 2 2.1*2", "1*5"),
+      "high: 212.41664 100; says Limit" },
     { "twenty times the lowest mean is linear", ONE(messages, "2", "40"), "ylog:; omits is missing" },
     { "more is logarithmic", ONE(messages, "2", "41"), "ylog: 1" },
     { "0 has no place there", ONE(messages, "0", "41") "y-scale = log", "mean: 41; says not drawn; omits goes down" },

@@ -22,8 +22,8 @@ CONDITIONS = ["", "[network] loss = 5 %; ", "[sweep] network.loss = 1 %, 2 %, 5 
               "[failure f] kind = crash; at = 1.55 s; nodes = 0; recover-after = 0.5 s; ",
               "[failure f] kind = crash; at = 1.55 s; nodes = 0; ",
               "[sweep] network.upload = 200 kbit/s, 10 Mbit/s; ", "[network] upload = 200 kbit/s; "]
-LABELS = {"deliver": "Delivery", "time to 50": "Speed", "time to 99": "Tail", "inter": "Interruption", "bytes": "Cost",
-          "latency": "Time"}
+LABELS = {"delivered at the end": "At the end", "deliver": "Delivery", "time to 50": "Speed", "time to 99": "Tail",
+          "inter": "Interruption", "bytes": "Cost", "latency": "Time", "late": "Late"}
 BURDENS = {"Busiest node", "Duplicates"}  # the table has no column for them
 NAMES = [f"design-{letter}" for letter in "abcdefgh"]
 BASE = ("[network] latency = uniform(10 ms, 100 ms); [overlay] nodes = 24; "
@@ -36,7 +36,7 @@ def check_line(label, line, cells):
     seen.update(re.findall("does not|ot ranked|o value|Not proven|times as|…", line))
     line = line.replace("at least ", ">")
     words = re.sub(r" 99 %(?= within)| for 99 %|, or \S+ times| Not proven.*| But with .*"
-                   r"|(?<=not reach) 99 %|sent from \S+", "", line)
+                   r"|(?<=not reach) 99 %|in the worst 10\ss", "", line)
     named, ranked, is_ranked = [], [], True
     for clause in re.split("[;.] ", words.replace("; …", "")):
         names = re.findall("design-.", clause) or list(cells)
@@ -51,7 +51,7 @@ def check_line(label, line, cells):
         if is_ranked:
             ranked.append(number(values[0].strip(">#"))[0])
 
-    assert ranked == sorted(ranked, reverse=label == "Delivery"), line
+    assert ranked == sorted(ranked, reverse=label in ("Delivery", "At the end")), line
     assert len(named) == len(set(named)) and len(named) in (len(cells), 6), line
     assert len(set(re.findall("design-.", line))) <= 6, line
 
@@ -77,7 +77,7 @@ def check_answer(document):
         cells = {row[name]: row[column] for row in rows}
         if label in lines:
             check_line(label, lines.pop(label), cells)
-        else:
+        elif label != "At the end":  # it has a line only if it reverses the order
             is_subject = any(block.title.lower().startswith(heading.partition(" (")[0]) for block in answer.blocks)
             are_equal = len({cell.strip(">*") for cell in cells.values() if re.search("[0-9–]", cell)}) < 2
             assert is_subject or are_equal or all(not re.search("[1-9]", cell) for cell in cells.values()), heading

@@ -60,6 +60,7 @@ def pick_first():
     check(None not in interval(rare.replace("pick-first", "random"), "completion_mean_ms"), "as does another spread")
 
     goal = "[expect e]; metric = completion_mean_ms; op = le; value = 100 ms; "
+    goal += "[expect share]; metric = completed_ratio; op = ge; value = 1 %; "
     said = banyan("run", study(rare, goal), "-o", "out", "--fresh", "-j", 1).stderr
     check("not proven" in said and "another server" in said, "the note on a goal says why", said)
 

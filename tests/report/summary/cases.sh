@@ -14,8 +14,8 @@ document() { "$BANYAN" report "$1" -o page.html > /dev/null && cat page.html; }
 says() { shows 0 "$2" "$3" joined run "$cases/$1.ini" -j 1 "${@:4}"; }
 lacks() { ! grep -qE -- "$1" <<< "$output"; outcome $? "$2"; }
 
-# From the crash on, half of the stream reaches 99 %, and half a sixth: most nodes are two or three lossy hops away.
-says after-is-during ' 5[6-8]\.[0-9] .* >[0-9][0-9.,]* ' "two failures at different times are described together"
+# The worst window reaches a sixth: most nodes are two or three lossy hops away.
+says after-is-during ' 1[5-7]\.[0-9] .* >[0-9][0-9.,]* ' "two failures at different times are described together"
 says all-nodes-again ' 49\.[0-9] .* 99\.2 ' "8 of 999 nodes are deaf after a partition" \
     --set scenario.answer=delivery_ratio_end
 says at-least-rounds-up ' 98\.6 ' "14 of 1,000 nodes are deaf"

@@ -22,6 +22,7 @@ def all_nodes_crash():
     done = shown("fraction = 100 %", "--metric", "delivery_ratio,delivery_ratio[workload.w],delivery_ratio_all")
     equal(first_cells(done), ["100.0*", "100.0*", "40.0"], "only the ratio of all members covers all publications")
     equal(done.stderr, "", "more runs cannot find a worse crash")
+    check("No receiver was up" in banyan("why", "out", "-j", 1).stdout, "why says so, although nothing was missed")
 
 
 def node_set_crashes():

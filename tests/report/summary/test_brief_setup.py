@@ -115,8 +115,7 @@ def no_column_is_repeated():
     crash = "[failure f] kind = crash; nodes = 1; at = 5.5 s; "
     for keys, heading in (("[scenario] answer = hops_mean, delivery_ratio", "delivery ratio"),
                           (crash + "[scenario] answer = all_messages_per_delivery", "per delivery")):
-        tables = markdown_tables(screen(keys, "--format", "md"))
-        equal(sum(heading in " ".join(table.headings) for table in tables), 1, f"one table has the {heading}")
+        equal(screen(keys).count(heading), 1, f"one column has the {heading}")
 
 
 def a_caption_names_the_failures():

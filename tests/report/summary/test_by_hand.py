@@ -47,11 +47,11 @@ def overload_is_judged_per_run():
     equal(re.findall(r"(\w) ! ", summary()), ["a", "c"], "a row is overloaded if most runs are, for whatever reason")
 
 
-def unit_of_an_interval():
-    """The standard deviation is 1 kB, and Student's quantile 4.303: the half-width is 4.303 / sqrt(3) kB."""
+def unit_of_a_range():
+    """Three runs show their range."""
     run(write("s.ini", CHAIN + "answer = bytes\n"))
     store("bytes", default=[51000, 52000, 53000])
-    check((shown := summary()).startswith("52.0 49.5 to 54.5"), "an interval has the unit of its mean", shown)
+    check((shown := summary()).endswith(" 52.0 51.0 to 53.0"), "a range has the unit of its mean", shown)
 
 
 def runs_without_a_value():
@@ -62,8 +62,8 @@ def runs_without_a_value():
     store("delivery_ratio_worst", default=[None])
 
     shown = summary()
-    check(shown.startswith("750* "), "a metric is the mean of the runs that have it, with a mark", shown)
-    check(" 33.3* " in shown, "and so is the delivery ratio", shown)
+    check(" 750* " in shown, "a metric is the mean of the runs that have it, with a mark", shown)
+    check(shown.startswith("33.3* "), "and so is the delivery ratio", shown)
 
 
 def results_without_phases():
@@ -80,7 +80,7 @@ def results_without_phases():
 
 correction_for_all_comparisons()
 overload_is_judged_per_run()
-unit_of_an_interval()
+unit_of_a_range()
 runs_without_a_value()
 results_without_phases()
 end()

@@ -57,7 +57,7 @@ def a_lost_source_is_no_success():
     rows = terminal_rows(run(keys).stdout)[:2]
     check(all(">1,400" in row for row in rows),
           "a source that stays down interrupts the stream like one that is cut off", rows)
-    equal([row[1] for row in rows], ["0.0"] * 2, "nothing arrives from the failure on")
+    equal([row[1] for row in rows], ["30.0"] * 2, "the stream is shorter than a window")
     equal([row[1] for row in terminal_rows(run(keys, "--metric", "delivery_ratio").stdout)[:2]], ["30.0"] * 2,
           "the overall ratio counts the publications that were due")
 

@@ -70,17 +70,25 @@ def judge(goal, metrics):
     return met, estimate["n"] > 1 and all(holds(value) == met for value in estimate["ci95"])
 
 
+def with_coverage(verdict, metrics):
+    """A mean latency must also cover 90 % of the deliveries."""
+    parts = verdict, judge(Goal("delivery_ratio", "ge", 0.9), metrics)
+    misses = [proven for met, proven in parts if not met]
+    return (False, any(misses)) if misses else (True, all(proven for _, proven in parts))
+
+
 def allowed(goals, metrics):
     """Returns the verdicts that are true of a row: each is a kind, the name of a missed goal, and its proof."""
     verdicts = {goal: judge(goal, metrics) for goal in goals}
+    if all(goal.metric != "delivery_ratio" for goal in goals):
+        verdicts = {goal: with_coverage(verdict, metrics) if goal.metric == "latency_mean_ms" else verdict
+                    for goal, verdict in verdicts.items()}
+
     misses = {goal: proven for goal, (met, proven) in verdicts.items() if not met}
     if misses:
         return {("miss", GOALS[goal.metric][0] if len(goals) > 1 else "", proven)
                 for goal, proven in misses.items() if proven == any(misses.values())}
-
-    names = {goal.metric for goal in goals}
-    in_part = "latency_mean_ms" in names and "delivery_ratio" not in names and metrics["delivery_ratio"]["mean"] < 0.9
-    return {("part" if in_part else "meet", "", all(proven for _, proven in verdicts.values()))}
+    return {("meet", "", all(proven for _, proven in verdicts.values()))}
 
 
 def verdicts_in(block, values):
@@ -200,7 +208,7 @@ def tune_points_to_compare():
 
 for study in range(200 if SLOW else 16):
     generated_sweep(study)
-check(len(seen) >= 5, "the studies have nearly all kinds of verdict", seen)
+check(len(seen) == 4, "the studies have all kinds of verdict", seen)
 two_keys()
 growing_latency()
 one_sentence_everywhere()

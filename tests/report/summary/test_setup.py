@@ -121,8 +121,8 @@ check("rare large outage" in lossy and "failures" not in lossy, "without failure
 
 TWO_REASONS = screen(head="duration = 10 s", more="[failure f]; kind = crash; [sweep]; "
                      "failure.f.fraction = 1 %, 30 %; failure.f.at = 1.5 s, 20 s, 30 s")
-equal(re.findall(r"in (\d) of 6 runs: .*?(after the run|rounds to 0)", TWO_REASONS),
-      [("4", "after the run"), ("1", "rounds to 0")], "a warning counts only the runs that have its reason")
+equal(re.findall(r"in ([\d.]+) % of the runs: .*?(after the run|rounds to 0)", TWO_REASONS),
+      [("66.7", "after the run"), ("16.7", "rounds to 0")], "a warning counts only the runs that have its reason")
 
 OVERRULED = "[failure f]; kind = partition; at = 2 s; until = 4 s; [sweep]; failure.f.recover-after = 1 s, 5 s"
 equal(screen(more=OVERRULED).count("'until' wins"), 1, "a key without an effect is reported once")

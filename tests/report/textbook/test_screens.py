@@ -37,7 +37,6 @@ case("words/1-node", says, scenario(nodes=1), must=NOBODY)
 case("words/0-publications", says, scenario(count=0), must=r"\b(no|0) publication")
 case("words/compare-root", says, scenario("tree ring", fail=ROOT), "compare", must=r" 0\.0 ")
 case("words/why-root", says, scenario(fail=ROOT), "why", must=DOWN, allowed=(0, 2))
-case("words/why-all", says, scenario(fail=ALL), "why", must=NOBODY, allowed=(0, 2))
 case("words/exact", says, scenario(fail=INNER), must="exact")
 case("words/compare-exact", says, scenario("tree ring", fail=INNER), "compare", never="unclear")
 case("words/compare-one-run", says, scenario("tree ring", fail=INNER, runs=1), "compare", never="replications")
@@ -49,11 +48,10 @@ case("words/key-of-variant", blames_variant)
 # Only the interruption is a lower bound: the paused node misses the rest of the stream.
 case("words/endless-pause", says, scenario(fail="pause; nodes = 7; at = 4.5 s"), never=r"drain|lower bound")
 
-# Both rows cover the 19 publications from 0.5 s on.
-# Node 1 is down for 5: (5 * 7 + 14 * 14) / (5 * 13 + 14 * 14) = 88.5 %.
+# Node 1 is down for 6 or 5 publications of the worst 10: (6 * 7 / 13 + 4) / 10 = 72.3 %, or (5 * 7 / 13 + 5) / 10.
 case("words/failure-at-0", says, scenario(fail="crash; nodes = 1; recover-after = 5.5 s",
                                           more="[sweep]; failure.f0.at = 0 s, 0.5 s"),
-     must=r" 0 s 88\.5 .* 88\.5 .*53\.8 ")
+     must=r" 0 s 72\.3 .* 0\.5 s 76\.9 ")
 case("words/earlier-root", earlier_release, ROOT, must="0.9.0.*--update", never="to 9 s")
 case("words/earlier-inner", earlier_release, INNER, must=r"53\.8 [a-z]", never="exact|source was down")
 case("words/nothing-fails", says, scenario(fail="crash; at = 9.5 s", more="[sweep]; failure.f0.count = 0, 1"),

@@ -8,7 +8,9 @@ import subprocess
 import sys
 from importlib.util import find_spec
 from pathlib import Path
+from statistics import fmean
 
+import worst_window
 from document_reader import below_setup
 from lab import HERE, check, end, equal, near, query, text
 from study import BASE, STUDY, VARIANTS, in_order, one_line, runs, save, table
@@ -71,23 +73,23 @@ check(in_order(kinds.split("Cases")[0], "Overlay", "random-regular", "case", "Pr
 # ---- the headline ----
 
 
-def ratio_of_tree(case, begin, until):
-    [(ratio,)] = query("out")(
-        "SELECT avg(ratio) FROM (SELECT 100.0 * sum(delivered) / sum(expected) AS ratio FROM publication JOIN run "
-        "ON run.id = publication.run WHERE variant IN ('tree', 'default') AND point ->> 'case' = ? AND "
-        "published_s >= ? AND published_s < ? GROUP BY run.id)", case, begin, until)
-    return ratio
+def ratios_of_tree(case):
+    """Of the worst window, and of the whole stream."""
+    rows = query("out")
+    runs = [worst_window.recorded(rows, run).values() for run, in rows(
+        "SELECT id FROM run WHERE variant IN ('tree', 'default') AND point ->> 'case' = ?", case)]
+    return (100 * fmean(worst_window.reached(worst_window.lossiest(run)) for run in runs),
+            100 * fmean(sum(one.delivered for one in run) / sum(one.expected for one in run) for run in runs))
 
 
 for name, scenario in ("variants", STUDY), ("no variants", {title: keys for title, keys in STUDY.items()
                                                             if title not in VARIANTS} | {"protocol": {"kind": "tree"}}):
     shown = screen("run", scenario, "--set=record.deliveries=yes")
-    for case, label, begin, until in ("split", "split", 2, 3), ("crash", "mass crash", 4, 99):
+    for case, label in ("split", "split"), ("crash", "mass crash"):
         cells = re.findall(r"[\d.]+", re.search(rf"{label} (?:tree )?([\d.].*)", below_setup(shown))[1])
-        near(float(cells[0]), ratio_of_tree(case, 2, 99),
-             f"with {name}, the headline of '{case}' begins at the study's first failure", absolute=0.051)
-        near(float(cells[3]), ratio_of_tree(case, begin, until), "and the ratio during its own stands beside it",
-             absolute=0.051)
+        worst, whole = ratios_of_tree(case)
+        near(float(cells[0]), worst, f"with {name}, the headline of '{case}' is its worst window", absolute=0.051)
+        near(float(cells[3]), whole, "and the ratio of the whole stream stands beside it", absolute=0.051)
 
 # ---- figures and the report ----
 

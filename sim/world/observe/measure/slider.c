@@ -124,7 +124,8 @@ static void step_unuse(Slider *slider, Step *step)
 
 static double reached_share(const Counts *counts)
 {
-    return ldexp((double)(counts->reached / counts->members), -SHARE_BITS);
+    unsigned __int128 fixed_point = counts->reached / counts->members;
+    return ldexp((double)fixed_point, -SHARE_BITS);
 }
 
 static Badness loss_of(const Counts *counts)
