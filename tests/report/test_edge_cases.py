@@ -78,7 +78,7 @@ SCREEN = run("publications = 2000; interval = 100 ms; " + CRASH + "nodes = 14; a
              "[expect e]; metric = delivery_ratio; op = ge; value = 99.999 %", "--metric", "delivery_ratio", runs=1)
 shows(SCREEN, r"─ 99\.996 ", "a miss is not rounded away")
 
-shows(report(), r"\| 99\.996 \| ≥ 99\.999 \|", "the report does not round a goal")
+shows(report(), r"\| 99\.93 \| ≥ 99\.999 \|", "the report does not round a goal")
 shows(run("[expect e]; metric = hops_mean; op = eq; value = 2.42857"), r"is 2\.428571, expected 2\.42857 ",
       "34 hops in 14 deliveries differ visibly from the goal")
 

@@ -16,7 +16,7 @@ static const struct {
 } condition_keys[] = {
     { "overlay", "join weights node-table" },
     { "process", "start restart" },
-    { "producer", "arrivals count burst burst-every size start" },
+    { "producer", "arrivals count burst burst-every size start poison" },
     { "consumer", "service-time reject-rate count start" },
     { "rpc", "service-time" },
     { "rpc-client", "calls arrivals loop start request-size reply-size" },
@@ -56,6 +56,7 @@ static const Values values_of_types[] = {
     [PARAM_FILE] = { "a.csv", "./a.csv", "b.csv" },
     [PARAM_NODES] = { "1..3", "1, 2,3", "2..4" },
     [PARAM_MEMBERS] = { "7 %", "0.07", "8 %" },
+    [PARAM_AMOUNT] = { "7 %", "7.0 %", "8 %" },
     [PARAM_LOSS] = { "7 %", "0.07", "8 %" },
     [PARAM_DURATION_LAW] = { "7 s", "constant(7000 ms)", "exponential(7 s)" },
     [PARAM_SIZE_LAW] = { "uniform(7 kB, 9 kB)", "uniform(7000B,9kB)", "8 kB" },
