@@ -81,11 +81,11 @@ def late_failure() -> None:
     late = BASE.replace("12 s", "40 s").replace("4.5 s", "32 s") + TREE + GOAL.format("delivery_ratio", "ge", "90 %")
     file = write("s.ini", late + "[variant plain]\n[variant healing]\nprotocol.repair = root\nprotocol.recover = yes\n")
     equal([(setting["variant"], setting["verdict"]) for setting in search("tune", file)[1]["settings"]],
-          [("plain", "misses"), ("healing", "meets")], "tune holds a goal from the failure on")
+          [("plain", "misses"), ("healing", "meets")], "tune holds a goal in the worst window")
 
     families = {family["family"]: family for family in search("choose", file)[1]["families"]}
     check(families["plain"]["verdict"] != "meets" == families["healing"]["verdict"], "so does choose", families)
-    near(families["plain"]["goals"]["e"], 8 / 11, "and it quotes the lower value", absolute=1e-9)
+    near(families["plain"]["goals"]["e"], (8 * 8 / 11 + 2) / 10, "and it quotes the worst 10 s", absolute=1e-9)
     check("whole stream" in banyan("worst", "--crash", 1, file, "-j", 1).stderr, "worst says what its ratios cover")
 
 

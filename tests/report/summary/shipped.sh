@@ -21,6 +21,7 @@ readable() {
          /[a-z]_[a-z]/ && !/--metric/ { print "line " NR " has an identifier"; bad = 1 }
          /\(%\)/ { ratio = 1 }
          /\((.?s|min)\)/ { latency = 1 }
+         /--details/ { ratio = latency = 1 }     # `answer` has chosen the metrics
          /  [0-9]/ { numbers = 1 }
          END { if (!numbers || (publishes && !(ratio && latency))) { print "a table is missing"; bad = 1 } exit bad }' "$1"
 }
