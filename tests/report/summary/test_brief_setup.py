@@ -5,7 +5,7 @@ import shutil
 from pathlib import Path
 
 from by_hand import scenario
-from document_reader import html_text, markdown_tables
+from document_reader import html_text
 from lab import check, end, equal, text
 from screen_reader import fields, variants, words
 

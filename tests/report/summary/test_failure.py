@@ -98,7 +98,7 @@ def expectations() -> None:
     done = banyan("run", write("s.ini", base + "metric = interruption_ms\nop = lt\nvalue = 5000\n"), "-o", "out",
                   "--fresh", "-j", 1)
     (inner,), = query("out")("SELECT count(*) FROM event WHERE node <= 3")
-    check(done.returncode == 3 and 0 < inner < 12 and f"{inner} of 12 runs never recover" in done.stderr,
+    check(done.returncode == 3 and 0 < inner < 12 and f"{inner} of 12 runs never recover" in words(done.stdout),
           "one interruption without an end fails an expectation", done)
 
 
