@@ -203,17 +203,43 @@ static RowTimes *row_times_new(const Samples *samples, RowId row, const char *me
     return times;
 }
 
+/* What is known of one histogram. */
+typedef struct {
+    GHashTable *rows; /* maps the index of a row to its RowTimes */
+    bool is_stored;   /* all rows were seen to have a pool; tables ask for each cell */
+} Known;
+
+static void known_free(gpointer data)
+{
+    Known *known = data;
+    g_hash_table_unref(known->rows);
+    g_free(known);
+}
+
+/* A study can have thousands of histograms, and a dataset searches its keys one by one. */
+static Known *known_of(const Samples *samples, const char *histogram)
+{
+    GHashTable *all = g_dataset_get_data(samples, "times");
+    if (!all) {
+        all = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, known_free);
+        g_dataset_set_data_full(samples, "times", all, (GDestroyNotify)g_hash_table_unref);
+    }
+
+    Known *known = g_hash_table_lookup(all, histogram);
+    if (!known) {
+        known = g_new0(Known, 1);
+        known->rows = g_hash_table_new_full(NULL, NULL, NULL, row_times_free);
+        g_hash_table_insert(all, g_strdup(histogram), known);
+    }
+    return known;
+}
+
 const RowTimes *times_of_row(const Samples *samples, RowId row, const char *metric)
 {
     const char *histogram = histogram_of(metric);
     g_assert(histogram);
 
-    GHashTable *rows = g_dataset_get_data(samples, histogram);
-    if (!rows) {
-        rows = g_hash_table_new_full(NULL, NULL, NULL, row_times_free);
-        g_dataset_set_data_full(samples, histogram, rows, (GDestroyNotify)g_hash_table_unref);
-    }
-
+    GHashTable *rows = known_of(samples, histogram)->rows;
     gpointer key = GUINT_TO_POINTER(row_index(samples, row));
     if (!g_hash_table_contains(rows, key))
         g_hash_table_insert(rows, key, row_times_new(samples, row, metric, histogram));
@@ -226,16 +252,15 @@ bool times_are_stored(const Samples *samples, const char *metric)
     if (!histogram)
         return false;
 
-    /* Tables ask for each cell. */
-    g_autofree char *key = g_strconcat("has ", histogram, NULL);
-    if (g_dataset_get_data(samples, key))
+    Known *known = known_of(samples, histogram);
+    if (known->is_stored)
         return true;
 
     FOR_ROWS (row, samples)
         if (!times_of_row(samples, row, metric)->pool)
             return false;
 
-    g_dataset_set_data(samples, key, GINT_TO_POINTER(true));
+    known->is_stored = true;
     return true;
 }
 
