@@ -147,9 +147,11 @@ int main(int argc, char **argv)
     g_test_init(&argc, &argv, NULL);
     g_autoptr(GPtrArray) cases = g_ptr_array_new_with_free_func(g_free);
     for (guint i = 0; protocols[i]; i++) {
-        /* The default timeout also suits the heartbeat of [protocol], although no node is left to use it. */
+        /* The default timeout also suits the heartbeat of [protocol], although no node is left to use it.  That of a
+         * broker becomes the `connection-timeout` of the whole network. */
         const char *kind = protocols[i]->variant.name;
-        bool has_one_timeout = g_str_equal(kind, "scribe") || g_str_equal(kind, "splitstream");
+        bool has_one_timeout =
+            g_str_equal(kind, "scribe") || g_str_equal(kind, "splitstream") || g_str_equal(kind, "broker");
         case_add(cases, kind, kind, has_one_timeout ? "timeout = 3.5 s\n" : "", NULL);
     }
     case_add(cases, "tree", "tree-repair", "repair = grandparent\nrecover = yes\n", NULL);
