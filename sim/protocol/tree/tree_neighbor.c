@@ -51,12 +51,6 @@ void tree_ask_neighbors(Node *self, uint32_t tree)
     }
 }
 
-void tree_neighbor_refuse(Node *self, uint32_t tree, NodeId seeker)
-{
-    if (!tree_is_leaf(self, node_id(self)))
-        tree_tell(self, seeker, TREE_FULL, tree);
-}
-
 void tree_hold_down(Node *self, TreeView *view)
 {
     enum { HOLDS_PER_HEARTBEAT = 4 };
