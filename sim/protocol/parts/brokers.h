@@ -49,10 +49,7 @@ void interest_receive(Node *self, NodeId from, const Message *message);
 void interest_tick(Node *self);
 void interest_free(Node *self);
 
-extern const MetricName tree_counters[];
-
 /* The callbacks of the Protocol. */
-double tree_copies(const void *config, const RunSize *run);
 bool brokers_prepare(const void *config, const ProtocolScope *scope, void *data, GError **error);
 void brokers_release(void *data);
 void brokers_start(Node *self);
@@ -60,4 +57,3 @@ void brokers_stop(Node *self);
 void brokers_publish(Node *self, const Message *publication);
 void brokers_receive(Node *self, NodeId from, const Message *message);
 void brokers_timer(Node *self, uint32_t tag);
-void tree_connection_broken(Node *self, NodeId other);
