@@ -4,7 +4,7 @@
  * A source that restarts counts from 0 again, so each of its incarnations is a stream of its own.  A gap stays known
  * until it is filled or has left the buffers: until the largest buffer is full of later publications.  The stream of an
  * earlier incarnation stays just as long. */
-#include "protocol/store_note.h"
+#include "protocol/built_in.h"
 #include "protocol/tree/tree.h"
 
 uint64_t tree_number(Node *self, uint32_t tree)

@@ -3,7 +3,7 @@
 
 #include <math.h>
 
-#include "protocol/search_time.h"
+#include "protocol/contacts.h"
 #include "registry/plugins.h"
 #include "scenario/effect/effects.h"
 #include "scenario/sets/sets.h"
