@@ -128,9 +128,7 @@ static uint32_t transmit_limit(const Config *config, uint32_t members)
     return config->retransmit_mult * digits;
 }
 
-/* Sends a packet with a message of `size` bytes (0: none) and as many broadcasts as fit, news about members first.
- * Returns false if there was nothing to send. */
-static bool packet_send(Node *self, NodeId to, uint8_t kind, uint64_t word, uint32_t size)
+bool memberlist_send(Node *self, NodeId to, uint8_t kind, uint64_t word, uint32_t size)
 {
     const Config *config = node_config(self);
     MemberlistState *state = node_state(self);
@@ -159,11 +157,6 @@ static bool packet_send(Node *self, NodeId to, uint8_t kind, uint64_t word, uint
     return true;
 }
 
-void memberlist_send(Node *self, NodeId to, uint8_t kind, uint64_t word, uint32_t size)
-{
-    (void)packet_send(self, to, kind, word, size);
-}
-
 /* Plans the next round.  A node with empty queues needs no timer; its rounds keep their phase. */
 static void gossip_plan(Node *self)
 {
@@ -182,7 +175,7 @@ static void gossip(Node *self)
     MemberlistState *state = node_state(self);
     NodeId contacts[CONTACTS_MOST];
     uint32_t count = members_draw(self, config->gossip_nodes, NODE_NONE, true, contacts), sent = 0;
-    while (sent < count && packet_send(self, contacts[sent], PACKET_GOSSIP, 0, 0))
+    while (sent < count && memberlist_send(self, contacts[sent], PACKET_GOSSIP, 0, 0))
         sent++;
 
     state->gossips = false;

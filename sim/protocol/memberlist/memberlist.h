@@ -121,8 +121,9 @@ typedef struct {
 
 /* memberlist.c */
 void memberlist_announce(Node *self, MemberNews news); /* queues news for all members */
-/* Sends a message of `size` bytes as a packet, and fills the packet with broadcasts. */
-void memberlist_send(Node *self, NodeId to, uint8_t kind, uint64_t word, uint32_t size);
+/* Sends a packet with a message of `size` bytes (0: none) and as many broadcasts as fit, news about members first.
+ * Returns false if there was nothing to send. */
+bool memberlist_send(Node *self, NodeId to, uint8_t kind, uint64_t word, uint32_t size);
 
 /* members.c */
 void members_start(Node *self);
