@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Reports settings that a run on sockets does not support. */
 #include "core/fault.h"
-#include "failure/keep_state.h"
+#include "failure/built_in.h"
 #include "scenario/effect/effects.h"
 #include "scenario/make.h"
 #include "scenario/sets/sets.h"
