@@ -9,14 +9,12 @@
 
 static void manage(CarrierEnd *end)
 {
-    MqQueueSettings unlimited = mq_queue_defaults;
     g_autofree char *name = g_strdup_printf("carrier-%u", end->host);
-    unlimited.max_depth = 0;
     MqManagerSettings settings = mq_manager_defaults;
     settings.client_port = CARRIER_PORT;
     settings.congestion = end->carrier->settings.congestion;
     end->own = mq_manager_new(end->carrier->ipc, end->host, name, &settings);
-    (void)mq_define_local(end->own, "in", &unlimited);
+    (void)mq_define_local(end->own, "in", &(MqQueueSettings){ .max_depth = 0 });
 }
 
 /* Delivers all messages in the queue, including those that arrived while the host was down. */
@@ -36,17 +34,14 @@ static void take(Process *self, void *argument)
 static void define(const CarrierEnd *from, const CarrierEnd *to, const char *remote, const char *channel)
 {
     g_autofree char *xmitq = g_strdup_printf("out-%u", to->host), *target = g_strdup_printf("carrier-%u", to->host);
-    MqQueueSettings transmission = mq_queue_defaults;
     MqChannelSettings settings = mq_channel_defaults;
-    transmission.max_depth = 0;
-    transmission.transmission = true;
     settings.xmitq = xmitq;
     settings.to = mq_address(to->own);
     settings.heartbeat = HEARTBEAT;
     settings.disconnect = 0;
     settings.short_timer = from->carrier->settings.retry;
     settings.short_retries = UINT32_MAX;
-    (void)mq_define_local(from->own, xmitq, &transmission);
+    (void)mq_define_local(from->own, xmitq, &(MqQueueSettings){ .max_depth = 0, .transmission = true });
     mq_define_remote(from->own, remote, "in", target, xmitq);
     (void)mq_define_receiver(to->own, channel, &settings);
     (void)mq_define_sender(from->own, channel, &settings);

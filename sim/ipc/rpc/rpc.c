@@ -78,17 +78,10 @@ static void rpc_stop(void *state)
 
 /* ---- protocol messages ---- */
 
-RpcPdu *pdu_new(PduKind kind, uint64_t call)
+RpcPdu *pdu_new(PduKind kind, uint64_t call, unsigned attempt)
 {
     RpcPdu *pdu = g_slice_new(RpcPdu);
-    *pdu = (RpcPdu){ .kind = kind, .call = call };
-    return pdu;
-}
-
-RpcPdu *pdu_of_attempt(PduKind kind, uint64_t call, unsigned attempt)
-{
-    RpcPdu *pdu = pdu_new(kind, call);
-    pdu->attempt = attempt;
+    *pdu = (RpcPdu){ .kind = kind, .call = call, .attempt = attempt };
     return pdu;
 }
 
@@ -138,7 +131,7 @@ void rpc_receive(Rpc *rpc, const Packet *packet)
         return;
     }
     if (pdu->kind == PDU_CALL)
-        pdu_post(rpc, to, from, pdu_of_attempt(PDU_UNREACHABLE, pdu->call, pdu->attempt), packet->overlay);
+        pdu_post(rpc, to, from, pdu_new(PDU_UNREACHABLE, pdu->call, pdu->attempt), packet->overlay);
     pdu_free(pdu);
 }
 
@@ -153,7 +146,7 @@ static void rpc_arrive(void *state, Packet *packet)
     else rpc_receive(rpc, packet);
 }
 
-static void rpc_host_down(void *state, NodeId host) { unread_discard_host(state, host); }
+static void rpc_host_down(void *state, NodeId host) { unread_discard(state, host, NULL); }
 
 static void rpc_packet_lost(void *state, Packet *packet) { pdu_lose(packet->content); }
 

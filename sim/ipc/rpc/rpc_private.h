@@ -178,8 +178,7 @@ struct RpcServer {
 };
 
 /* rpc.c */
-RpcPdu *pdu_new(PduKind kind, uint64_t call);
-RpcPdu *pdu_of_attempt(PduKind kind, uint64_t call, unsigned attempt);
+RpcPdu *pdu_new(PduKind kind, uint64_t call, unsigned attempt);
 void pdu_free(void *pdu);                   /* frees a message after it was handled */
 void pdu_lose(void *pdu);                   /* frees a lost message; a lost reply is counted as dropped */
 uint32_t pdu_size(const RpcPdu *pdu);
@@ -193,8 +192,7 @@ void rpc_receive(Rpc *rpc, const Packet *packet);       /* handles a datagram, a
 
 /* rpc_unread.c */
 void unread_add(Rpc *rpc, const Packet *packet);        /* keeps a datagram until the pause of its host ends */
-void unread_discard_port(Rpc *rpc, Address to);
-void unread_discard_host(Rpc *rpc, NodeId host);
+void unread_discard(Rpc *rpc, NodeId host, const uint32_t *port);       /* `port` is NULL for all ports */
 void unread_free(Rpc *rpc);                             /* at the end of the run, when they count as in flight */
 
 /* rpc_balancer.c */

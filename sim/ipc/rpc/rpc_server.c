@@ -91,7 +91,7 @@ void server_receive(RpcServer *server, Address from, RpcPdu *pdu, Connection *co
     if (pdu->kind == PDU_CALL) {
         call_arrive(server, from, pdu, connection);
     } else if (pdu->kind == PDU_HELLO) {
-        RpcPdu *welcome = pdu_new(PDU_WELCOME, pdu->call);
+        RpcPdu *welcome = pdu_new(PDU_WELCOME, pdu->call, 0);
         welcome->incarnation = server->incarnation;
         server_post(server, from, connection, welcome);
     } else {
@@ -150,7 +150,7 @@ static void server_end(Resource *resource, ProcessEnd why)
     g_hash_table_remove(server->rpc->servers, address_key(server->at));
     server->totals->counts.lost += server->waiting.length + server->running.length;
     executions_free(server);
-    unread_discard_port(server->rpc, server->at);
+    unread_discard(server->rpc, server->at.host, &server->at.port);
     if (why == PROCESS_HOST_DOWN) return;
     for (guint i = 0; i < server->connections->len; i++) connection_free(server->connections->pdata[i]);
     if (server->listener) listener_close(server->listener);

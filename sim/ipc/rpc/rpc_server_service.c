@@ -65,7 +65,7 @@ void server_post(RpcServer *server, Address to, Connection *connection, RpcPdu *
 void server_answer(RpcServer *server, Address to, Connection *connection, uint64_t call, unsigned attempt,
                    RpcStatus status, IpcMessage *reply)
 {
-    RpcPdu *pdu = pdu_of_attempt(PDU_REPLY, call, attempt);
+    RpcPdu *pdu = pdu_new(PDU_REPLY, call, attempt);
     pdu->status = status;
     pdu->incarnation = server->incarnation;
     pdu->message = reply ? ipc_message_hold(reply) : NULL;
@@ -184,7 +184,7 @@ static void quantum_over(void *subject)
     execution->quantum = ipc_after(server->rpc->ipc, server->at.host, server->settings.quantum, not_renewed, execution);
     if (!execution->by_connection || execution->connection)
         server_post(server, execution->client, execution->connection,
-                    pdu_of_attempt(PDU_ASK, execution->call, execution->attempt));
+                    pdu_new(PDU_ASK, execution->call, execution->attempt));
 }
 
 static void start_quantum(RpcExecution *execution)

@@ -34,8 +34,7 @@ void unread_add(Rpc *rpc, const Packet *packet)
     g_queue_push_tail_link(&rpc->unread, &unread->link);
 }
 
-/* `port` is NULL for all ports. */
-static void discard(Rpc *rpc, NodeId host, const uint32_t *port)
+void unread_discard(Rpc *rpc, NodeId host, const uint32_t *port)
 {
     GList *next;
     for (GList *link = rpc->unread.head; link; link = next) {
@@ -44,16 +43,6 @@ static void discard(Rpc *rpc, NodeId host, const uint32_t *port)
         if (unread->packet.to == host && (!port || unread->packet.port_to == *port))
             pdu_lose(unread_take(unread).content);
     }
-}
-
-void unread_discard_port(Rpc *rpc, Address to)
-{
-    discard(rpc, to.host, &to.port);
-}
-
-void unread_discard_host(Rpc *rpc, NodeId host)
-{
-    discard(rpc, host, NULL);
 }
 
 void unread_free(Rpc *rpc)
