@@ -78,9 +78,8 @@ for nodes, problem in (("0", "2 to 8 nodes"), ("0,1,2,3,4,5,6,7,8", "2 to 8 node
 run(write("bad.ini", ONE_CHART + "nodes = 3, 6\n"))
 says(2, "no recorded message between the chart's nodes", "an empty chart is explained", "plot", "out")
 
-for scenario, remedy, what in (
-        (ONE_CHART.replace("sequence = yes", ""), "sequence = yes in [record]", "without a recording"),
-        (ONE_CHART + "from = 1 h\n", "change 'nodes', 'from' or 'until'", "after the end of the run")):
-    run(write("bad.ini", scenario))
-    says(2, remedy, f"a chart {what} is explained", "plot", "out")
+says(2, "sequence = yes in [record]", "a chart without a recording is refused", "check",
+     write("bad.ini", ONE_CHART.replace("sequence = yes", "")))
+run(write("bad.ini", ONE_CHART + "from = 1 h\n"))
+says(2, "change 'nodes', 'from' or 'until'", "a chart after the end of the run is explained", "plot", "out")
 end()
