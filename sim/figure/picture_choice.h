@@ -4,7 +4,7 @@
 #include "figure/plot_picture.h"
 
 typedef struct {
-    char *workload;
+    const char *workload; /* interned */
     gint64 number;
     double published;   /* s */
     double reach;       /* share of the expected members that it reached in time */
@@ -13,6 +13,9 @@ typedef struct {
     double failure_end; /* s; NaN: it was not made during a failure; infinite: the failure does not end */
     bool after_others;  /* earlier publications were made before that failure */
 } Recorded;
+
+/* Finds the variant and sweep point of the run with this id.  Returns false if the results lack it. */
+bool row_of_run(Samples *samples, gint64 run, RowId *row);
 
 /* Returns the publications whose first copies the run has recorded, in the order of time (an array of Recorded). */
 GArray *candidates_read(Samples *samples, gint64 run);

@@ -24,7 +24,6 @@ void plot_picture_free(Picture *picture)
 {
     for (guint i = 0; i < picture->nodes; i++) g_free(picture->node[i].name);
     g_free(picture->node);
-    g_free(picture->workload);
     g_array_unref(picture->links);
     g_free(picture);
 }
@@ -33,6 +32,13 @@ int picture_links_compare(const void *x, const void *y)
 {
     const PictureLink *a = x, *b = y;
     return a->a != b->a ? compare_u32(&a->a, &b->a) : compare_u32(&a->b, &b->b);
+}
+
+PictureLink *plot_picture_link(const Picture *picture, NodeId a, NodeId b)
+{
+    const GArray *links = picture->links;
+    const PictureLink wanted = { .a = MIN(a, b), .b = MAX(a, b) };
+    return links->len ? bsearch(&wanted, links->data, links->len, sizeof wanted, picture_links_compare) : NULL;
 }
 
 Graph *plot_picture_graph(const Picture *picture)

@@ -36,7 +36,7 @@ typedef struct {
 typedef struct {
     guint nodes;
     PictureNode *node;
-    char *workload;             /* name of the workload that made the publication */
+    const char *workload;       /* name of the workload that made the publication; interned */
     gint64 number;              /* number of the publication in its workload; -1: no publication was made */
     double published;           /* time of the publication, s */
     guint expected;             /* number of the members that were up then, without the source */
@@ -69,6 +69,9 @@ G_DEFINE_AUTOPTR_CLEANUP_FUNC(Picture, plot_picture_free)
 
 /* The order of Picture.links, for qsort() and bsearch(). */
 int picture_links_compare(const void *x, const void *y);
+
+/* Returns the link between two nodes; NULL if there is none. */
+PictureLink *plot_picture_link(const Picture *picture, NodeId a, NodeId b);
 
 /* The graph of the links.  If there are none, as in a complete overlay, it has the paths of the first copies. */
 Graph *plot_picture_graph(const Picture *picture);

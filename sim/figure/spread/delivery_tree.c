@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Builds the tree of the first copies of a picture. */
 #include <math.h>
-#include <stdlib.h>
 
 #include "core/compare.h"
 #include "figure/spread/spread_private.h"
@@ -16,11 +15,12 @@ double delivery_tree_time(const DeliveryTree *tree, NodeId node)
     return node == tree->picture->source ? 0 : tree->picture->node[node].arrival / 1000;
 }
 
-const PictureLink *delivery_tree_link(const DeliveryTree *tree, NodeId a, NodeId b)
+bool delivery_tree_follows_links(const DeliveryTree *tree)
 {
-    const GArray *links = tree->picture->links;
-    const PictureLink wanted = { .a = MIN(a, b), .b = MAX(a, b) };
-    return links->len ? bsearch(&wanted, links->data, links->len, sizeof wanted, picture_links_compare) : NULL;
+    for (guint i = 1; i < tree->with_copy; i++)
+        if (!plot_picture_link(tree->picture, tree->order[i], tree->above[tree->order[i]]))
+            return false;
+    return true;
 }
 
 static gint by_arrival(gconstpointer a, gconstpointer b, gpointer nodes)

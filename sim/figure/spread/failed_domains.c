@@ -26,11 +26,12 @@ Plan *plan_with_domains(Samples *samples)
     return NULL;
 }
 
-static const Scenario *scenario_of(const Plan *plan, const char *variant, const char *point)
+/* Returns NULL if the plan lacks the row, or is NULL. */
+static const Scenario *scenario_of(const Plan *plan, const Samples *samples, RowId row)
 {
-    for (uint32_t i = 0; plan->scenarios[i]; i++)
-        if (g_str_equal(plan->variants[i / plan->point_count], variant) &&
-            g_str_equal(plan->points[i % plan->point_count].json, point))
+    for (uint32_t i = 0; plan && plan->scenarios[i]; i++)
+        if (g_str_equal(plan->variants[i / plan->point_count], samples_variant(samples, row.variant)) &&
+            g_str_equal(plan->points[i % plan->point_count].json, samples_point(samples, row.point)))
             return plan->scenarios[i];
     return NULL;
 }
@@ -80,13 +81,9 @@ static GPtrArray *labels_of(Samples *samples, gint64 run, double seconds, const 
     return labels;
 }
 
-const char *failed_domains(Samples *samples, const Plan *plan, gint64 run, double seconds)
+const char *failed_domains(Samples *samples, const Plan *plan, RowId row, gint64 run, double seconds)
 {
-    g_autoptr(sqlite3_stmt) row = query_new(samples, "SELECT variant, point FROM run WHERE id = ?", "i", run);
-    if (!plan || !query_next(samples, row))
-        return NULL;
-
-    const Scenario *scenario = scenario_of(plan, query_text(row, 0), query_text(row, 1));
+    const Scenario *scenario = scenario_of(plan, samples, row);
     g_autoptr(GPtrArray) labels = scenario ? labels_of(samples, run, seconds, scenario) : NULL;
     if (!labels || !labels->len)
         return NULL;

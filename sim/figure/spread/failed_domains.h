@@ -9,4 +9,4 @@ Plan *plan_with_domains(Samples *samples);
 
 /* Returns an interned list of the domains that are down or paused at a time, such as "rack a and rack b"; NULL if there
  * are none.  `plan` is the result of plan_with_domains(). */
-const char *failed_domains(Samples *samples, const Plan *plan, gint64 run, double seconds);
+const char *failed_domains(Samples *samples, const Plan *plan, RowId row, gint64 run, double seconds);

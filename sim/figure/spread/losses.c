@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-#include "figure/spread/losses.h"
-
+/* Divides the nodes that a publication did not reach into blocks with one cause each. */
 #include "core/compare.h"
+#include "figure/spread/spread_private.h"
 #include "report/format/measure.h"
 
 static bool is_missed(const DeliveryTree *tree, NodeId v)
@@ -14,17 +14,15 @@ static bool is_missed(const DeliveryTree *tree, NodeId v)
 static bool is_tree(const DeliveryTree *tree)
 {
     const Picture *picture = tree->picture;
-    bool only_tree_links = !picture->live && picture->links->len + 1 == picture->nodes && tree->count == picture->nodes;
-    for (guint i = 1; only_tree_links && i < tree->with_copy; i++)
-        only_tree_links = delivery_tree_link(tree, tree->order[i], tree->above[tree->order[i]]) != NULL;
-    return only_tree_links;
+    return !picture->live && picture->links->len + 1 == picture->nodes && tree->count == picture->nodes &&
+           delivery_tree_follows_links(tree);
 }
 
 /* Why the subtree of `top` was lost, whose parent has the publication. */
 static LossCause cause_at(const DeliveryTree *tree, NodeId top)
 {
     const PictureNode *node = &tree->picture->node[top];
-    const PictureLink *link = delivery_tree_link(tree, top, tree->above[top]);
+    const PictureLink *link = plot_picture_link(tree->picture, top, tree->above[top]);
 
     if (node->state == PICTURE_DOWN)
         return LOSS_NODE;

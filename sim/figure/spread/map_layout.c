@@ -18,10 +18,9 @@ enum {
 static bool share_graph(const Picture *a, const Picture *b)
 {
     bool same = a->nodes == b->nodes && a->source == b->source && a->links->len == b->links->len;
-    for (guint i = 0; same && i < a->links->len; i++) {
-        const PictureLink *x = &g_array_index(a->links, PictureLink, i), *y = &g_array_index(b->links, PictureLink, i);
-        same = x->a == y->a && x->b == y->b;
-    }
+    for (guint i = 0; same && i < a->links->len; i++)
+        same = picture_links_compare(&g_array_index(a->links, PictureLink, i),
+                                     &g_array_index(b->links, PictureLink, i)) == 0;
     return same;
 }
 
@@ -82,14 +81,6 @@ static bool links_are_short(const Picture *picture)
     return diagonal > 0 && length <= DIAGONALS_MOST * diagonal;
 }
 
-static bool copies_follow_links(const DeliveryTree *tree)
-{
-    for (guint i = 1; i < tree->with_copy; i++)
-        if (!delivery_tree_link(tree, tree->order[i], tree->above[tree->order[i]]))
-            return false;
-    return true;
-}
-
 static bool has_clear_layout(const Drawing *spread, guint panel)
 {
     const Picture *picture = spread->trees[panel]->picture;
@@ -103,13 +94,14 @@ static bool has_clear_layout(const Drawing *spread, guint panel)
            picture->links->len <= ROW_LINKS_PER_NODE_MOST * picture->nodes;
 }
 
-bool map_is_sparse(const Drawing *spread)
+/* True if there are few panels, and all have few or short links. */
+static bool is_sparse(const Drawing *spread)
 {
     bool readable = spread->order->count <= PANELS_MOST;
     for (guint i = 0; readable && i < spread->order->count; i++) {
         const Picture *picture = spread->trees[i]->picture;
         readable = picture->links->len && !picture->live && !picture->members_unknown &&
-                   copies_follow_links(spread->trees[i]) && has_clear_layout(spread, i);
+                   delivery_tree_follows_links(spread->trees[i]) && has_clear_layout(spread, i);
     }
     return readable;
 }
@@ -119,15 +111,15 @@ bool map_is_readable(const Drawing *spread)
     bool is_small = true;
     for (guint i = 0; i < spread->order->count; i++)
         is_small &= spread->trees[i]->picture->nodes <= MAP_SMALL_NODES && !spread->trees[i]->picture->live;
-    return is_small || map_is_sparse(spread);
+    return is_small || is_sparse(spread);
 }
 
 /* Siblings stand in the order of their numbers, but an adopted node follows its old neighbor that is down. */
 static double sibling_rank(const DeliveryTree *tree, NodeId node)
 {
-    const PictureLink *uplink = delivery_tree_link(tree, node, tree->above[node]);
+    const PictureLink *uplink = plot_picture_link(tree->picture, node, tree->above[node]);
     for (NodeId v = 0; uplink && uplink->is_new && v < tree->picture->nodes; v++)
-        if (tree->picture->node[v].state == PICTURE_DOWN && delivery_tree_link(tree, node, v))
+        if (tree->picture->node[v].state == PICTURE_DOWN && plot_picture_link(tree->picture, node, v))
             return v + 0.5;
     return node;
 }
@@ -149,16 +141,11 @@ static void tree_layout(const DeliveryTree *tree, NodeId node, Place *at, guint 
             g_array_append_val(children, v);
     g_array_sort_with_data(children, by_sibling_rank, (gpointer)tree);
 
-    double first = NAN, last = NAN;
-    for (guint i = 0; i < children->len; i++) {
-        NodeId child = g_array_index(children, NodeId, i);
-        tree_layout(tree, child, at, leaves);
-        last = at[child].x;
-        if (isnan(first))
-            first = last;
-    }
+    const NodeId *below = (const NodeId *)(void *)children->data;
+    for (guint i = 0; i < children->len; i++)
+        tree_layout(tree, below[i], at, leaves);
 
-    at[node].x = isnan(first) ? (*leaves)++ : (first + last) / 2;
+    at[node].x = children->len ? (at[below[0]].x + at[below[children->len - 1]].x) / 2 : (*leaves)++;
     at[node].y = tree->depth[node];
 }
 
@@ -188,18 +175,14 @@ MapLayout map_layout(const Drawing *spread, guint panel)
     MapLayout layout = { .at = g_new0(Place, picture->nodes) };
     if (map_groups_sites(picture)) {
         layout.aspect = map_sites_layout(picture, layout.at);
-        return layout;
-    }
-
-    if (picture->placed) {
+    } else if (picture->placed) {
         g_autofree double *x = g_new0(double, picture->nodes), *y = g_new0(double, picture->nodes);
         layout.aspect = plot_picture_frame(picture, x, y);
         for (NodeId v = 0; v < picture->nodes; v++)
             layout.at[v] = (Place){ x[v], y[v] };
-        return layout;
+    } else {
+        layout.rows = rows_of(spread, panel);
+        rows_layout(&layout);
     }
-
-    layout.rows = rows_of(spread, panel);
-    rows_layout(&layout);
     return layout;
 }

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Greedy label placement for the names of the nodes on a map, the most crowded node first. */
 #include <math.h>
-#include <stdlib.h>
 
 #include "core/compare.h"
 #include "figure/spread/spread_private.h"
@@ -33,7 +32,7 @@ static double common_area(const Box *a, const Box *b)
 }
 
 /* Takes sample points on all links, and returns how many of them the box would cover. */
-static guint covered(const NamedMap *map, const Box *box)
+static guint covered(const PlacedMap *map, const Box *box)
 {
     guint hits = 0;
     for (guint i = 0; i < map->picture->links->len; i++)
@@ -45,7 +44,7 @@ static guint covered(const NamedMap *map, const Box *box)
 }
 
 /* The area of other names and nodes that the box would hide, and how far it would leave the map. */
-static double clash_of(const NamedMap *map, const GArray *taken, const Box *box)
+static double clash_of(const PlacedMap *map, const GArray *taken, const Box *box)
 {
     double clash = fmax(0, map->corner.x - box->left) + fmax(0, box->right - map->opposite.x) +
                    fmax(0, map->corner.y - box->top) + fmax(0, box->bottom - map->opposite.y);
@@ -60,7 +59,7 @@ static double distance_to(const Box *box, Place at)
 }
 
 /* True if a reader could take the name in the box for that of another node. */
-static bool is_ambiguous(const NamedMap *map, NodeId node, const Box *box)
+static bool is_ambiguous(const PlacedMap *map, NodeId node, const Box *box)
 {
     for (NodeId other = 0; other < map->picture->nodes; other++)
         if (other != node && distance_to(box, map->at[other]) < distance_to(box, map->at[node]) + CLEARLY_FARTHER)
@@ -70,10 +69,10 @@ static bool is_ambiguous(const NamedMap *map, NodeId node, const Box *box)
 
 /* Tries 16 directions and 3 distances, and prefers the side of the node that faces away from the middle of the map.
  * Returns false if the name has no free place. */
-static bool best_box(const NamedMap *map, const GArray *taken, NodeId node, double width, Box *best)
+static bool best_box(const PlacedMap *map, const GArray *taken, NodeId node, double width, double height, Box *best)
 {
     static const double distances[] = { 0.4, 1.3, 2.4 };
-    double height = map->size * PEN_MM_PER_PT, least = INFINITY;
+    double least = INFINITY;
     Place at = map->at[node], middle = { (map->corner.x + map->opposite.x) / 2, (map->corner.y + map->opposite.y) / 2 };
 
     for (size_t d = 0; d < G_N_ELEMENTS(distances); d++)
@@ -97,34 +96,29 @@ static bool best_box(const NamedMap *map, const GArray *taken, NodeId node, doub
     return isfinite(least);
 }
 
-typedef struct {
-    NodeId node;
-    guint neighbors;
-} NodeDensity;
-
-static int most_crowded_first(const void *a, const void *b)
+static int most_crowded_first(gconstpointer a, gconstpointer b, gpointer data)
 {
-    const NodeDensity *x = a, *y = b;
-    return x->neighbors != y->neighbors ? compare_u32(&y->neighbors, &x->neighbors) : compare_u32(&x->node, &y->node);
+    const guint *crowds = data;
+    return COMPARE(crowds[*(const NodeId *)b], crowds[*(const NodeId *)a]);
 }
 
 /* Returns the order in which the names are placed.  Nodes with many nodes around them are first, because they have the
  * fewest free places for a name. */
-static NodeDensity *order_of(const NamedMap *map)
+static GArray *order_of(const PlacedMap *map)
 {
-    guint nodes = map->picture->nodes;
-    NodeDensity *order = g_new0(NodeDensity, nodes);
-    for (guint i = 0; i < nodes; i++) {
-        order[i].node = i;
-        for (guint k = 0; k < nodes; k++)
-            order[i].neighbors += hypot(map->at[i].x - map->at[k].x, map->at[i].y - map->at[k].y) < NEAR;
+    GArray *order = g_array_new(FALSE, FALSE, sizeof(NodeId));
+    g_autofree guint *crowds = g_new0(guint, map->picture->nodes);
+    for (NodeId v = 0; v < map->picture->nodes; v++) {
+        g_array_append_val(order, v);
+        for (NodeId other = 0; other < map->picture->nodes; other++)
+            crowds[v] += hypot(map->at[v].x - map->at[other].x, map->at[v].y - map->at[other].y) < NEAR;
     }
 
-    qsort(order, nodes, sizeof *order, most_crowded_first);
+    g_array_sort_with_data(order, most_crowded_first, crowds);
     return order;
 }
 
-guint map_names_draw(Pen *pen, const NamedMap *map)
+guint map_names_draw(Pen *pen, const PlacedMap *map, TextSize size)
 {
     static const char *const colours[] = {
         [PICTURE_REACHED] = PEN_INK, [PICTURE_DOWN] = "#bf230a", [PICTURE_CUT_OFF] = PEN_ORANGE_INK,
@@ -139,22 +133,23 @@ guint map_names_draw(Pen *pen, const NamedMap *map)
         g_array_append_val(taken, mark);
     }
 
-    g_autofree NodeDensity *order = order_of(map);
+    g_autoptr(GArray) order = order_of(map);
     guint left_out = 0;
     for (guint i = 0; i < picture->nodes; i++) {
-        const PictureNode *node = &picture->node[order[i].node];
+        NodeId v = g_array_index(order, NodeId, i);
+        const PictureNode *node = &picture->node[v];
         if (!node->name)
             continue;
 
-        g_autofree char *name = pen_fit(node->name, map->size, (map->opposite.x - map->corner.x) / 2);
+        g_autofree char *name = pen_fit(node->name, size, (map->opposite.x - map->corner.x) / 2);
         Box box = { 0 };
-        if (!best_box(map, taken, order[i].node, pen_width(name, map->size), &box)) {
+        if (!best_box(map, taken, v, pen_width(name, size), size * PEN_MM_PER_PT, &box)) {
             left_out++;
             continue;
         }
 
         g_array_append_val(taken, box);
-        pen_text(pen, &(PenFont){ map->size, colours[node->state], CANVAS_CENTER, .halo = true },
+        pen_text(pen, &(PenFont){ size, colours[node->state], CANVAS_CENTER, .halo = true },
                  (Place){ (box.left + box.right) / 2, (box.top + box.bottom) / 2 }, name);
     }
     return left_out;

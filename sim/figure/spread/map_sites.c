@@ -111,8 +111,7 @@ static void name_draw(Pen *pen, const char *name, Place corner, Place opposite, 
     g_autofree char *whole = g_strconcat(map_site_is_numbered(name) ? "site " : "", name, NULL);
     g_autofree char *printable = font_printable(whole);
     g_autofree char *label = pen_fit(printable, TEXT_TINY, opposite.x - corner.x);
-    double offset = NAME_OFFSET;
-    Place at = { corner.x, name_below ? opposite.y + offset : corner.y - offset };
+    Place at = { corner.x, name_below ? opposite.y + NAME_OFFSET : corner.y - NAME_OFFSET };
     pen_text(pen, &(PenFont){ .size = TEXT_TINY, .colour = PEN_SOFT, .halo = true }, at, label);
 }
 

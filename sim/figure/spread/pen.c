@@ -8,7 +8,7 @@
 
 enum { LEVELS = 32 };
 
-typedef enum { MARK_LINE, MARK_BOX, MARK_DISC, MARK_TEXT } Checkpoint;
+typedef enum { MARK_LINE, MARK_BOX, MARK_DISC, MARK_TEXT } MarkKind;
 
 static const struct {
     int layer;
@@ -24,7 +24,7 @@ enum { LAYER_BOXES = 1, LAYER_DISCS = 7, LAYER_TEXTS = 9 };
 #define BASELINE_OFFSET 0.35 /* from the middle of a line of text, relative to the font size */
 
 typedef struct {
-    Checkpoint kind;
+    MarkKind kind;
     int height;         /* layer × LEVELS + level */
     const char *colour; /* interned */
     Place a, b;         /* b.x is the radius of a disc */

@@ -147,17 +147,15 @@ double spread_draw(Canvas *canvas, const SpreadOrder *order, GString *key)
     return bottom;
 }
 
-SpreadForm spread_form(const SpreadOrder *order)
+bool spread_fits_map(const SpreadOrder *order)
 {
     Drawing spread = { .order = order };
     trees_make(&spread);
-    SpreadForm form = SPREAD_CASCADE;
-    if (map_is_readable(&spread))
-        form = map_is_sparse(&spread) ? SPREAD_SPARSE_MAP : SPREAD_DENSE_MAP;
+    bool fits = map_is_readable(&spread);
 
     for (guint i = 0; i < order->count; i++)
         delivery_tree_free(spread.trees[i]);
-    return form;
+    return fits;
 }
 
 double spread_remark(Canvas *canvas, const char *text, double width, double top)

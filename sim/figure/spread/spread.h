@@ -36,10 +36,8 @@ typedef struct {
  * caption to `key`, each after a space. */
 double spread_draw(Canvas *canvas, const SpreadOrder *order, GString *key);
 
-typedef enum { SPREAD_CASCADE, SPREAD_DENSE_MAP, SPREAD_SPARSE_MAP } SpreadForm;
-
-/* The form in which a publication in these panels can be read. */
-SpreadForm spread_form(const SpreadOrder *order);
+/* True if a publication in these panels can be read as a map. */
+bool spread_fits_map(const SpreadOrder *order);
 
 /* True if maps of the panels have names of nodes or sites, for which each needs the width of a column. */
 bool spread_has_names(const SpreadOrder *order);

@@ -29,8 +29,24 @@ bool delivery_tree_has_copy(const DeliveryTree *tree, NodeId node);
 /* The time of the first copy of a node that has one, s. */
 double delivery_tree_time(const DeliveryTree *tree, NodeId node);
 
-/* Returns the link between two nodes; NULL if there is none. */
-const PictureLink *delivery_tree_link(const DeliveryTree *tree, NodeId a, NodeId b);
+/* True if all first copies came over links of the overlay. */
+bool delivery_tree_follows_links(const DeliveryTree *tree);
+
+/* ---- the nodes that were not reached (losses.c) ---- */
+
+typedef enum { LOSS_OTHER, LOSS_NODE, LOSS_LINK, LOSS_PARTITION } LossCause;
+
+typedef struct {
+    guint nodes;
+    double time; /* s; when the last node on the path to them had the publication */
+    LossCause cause;
+} LossBlock;
+
+/* Returns an array of LossBlock, the smallest first.  A tree has a block for each subtree that was lost. */
+GArray *losses_of(const DeliveryTree *tree);
+
+/* Describes `count` blocks, such as "19 behind 6 crashed nodes"; "" unless they have one known cause.  Free it. */
+char *losses_text(const LossBlock *blocks, guint count);
 
 /* ---- one drawing ---- */
 
@@ -52,9 +68,6 @@ double map_draw(const Drawing *spread);
 /* ---- the places of the nodes on a map (map_layout.c) ---- */
 
 enum { MAP_SMALL_NODES = 64 }; /* a static overlay up to this size is always a map */
-
-/* True if there are few panels, and all have few or short links. */
-bool map_is_sparse(const Drawing *spread);
 
 /* True if all panels can be read as maps: they are sparse or small. */
 bool map_is_readable(const Drawing *spread);
@@ -88,19 +101,20 @@ void map_sites_draw(Pen *pen, const Picture *picture, Place origin, Place size);
 
 /* ---- the links of a map (map_links.c) ---- */
 
-/* A panel whose nodes have their places on the paper. */
-typedef struct {
-    const Picture *picture;
-    const Place *at;
-    double radius;          /* of the largest mark of a node */
-    Place corner, opposite; /* the links stay in this box */
-} PlacedMap;
-
 /* A cubic Bézier curve.  Its control points lie so far beside the thirds of the straight line; 0 and 0 is straight. */
 typedef struct {
     Place from, to;
     double bends[2];
 } Route;
+
+/* A panel whose nodes have their places on the paper. */
+typedef struct {
+    const Picture *picture;
+    const Place *at;
+    double radius;          /* of the largest mark of a node */
+    Place corner, opposite; /* links and names stay in this box */
+    const Route *routes;    /* only for the names */
+} PlacedMap;
 
 /* Returns a Route for each link of the picture, bent so that it passes through no other node if possible.  Free it. */
 Route *map_routes(const PlacedMap *map);
@@ -112,15 +126,6 @@ void route_draw(Pen *pen, Stroke stroke, const char *colour, const Route *route)
 
 /* ---- the names of the nodes on a map (map_names.c) ---- */
 
-typedef struct {
-    const Picture *picture;
-    const Place *at;
-    const Route *routes;
-    double radius;          /* of the largest mark of a node */
-    Place corner, opposite; /* the names stay in this box */
-    TextSize size;
-} NamedMap;
-
 /* Draws each name where it hides as little as possible.  The places depend only on the nodes and links.
  * Returns the number of names without a free place, which are left out. */
-guint map_names_draw(Pen *pen, const NamedMap *map);
+guint map_names_draw(Pen *pen, const PlacedMap *map, TextSize size);
