@@ -253,8 +253,9 @@ static char *page_reason(const Why *why, const Blame *blame, SimTime origin)
     g_autofree char *reason = why_reason(why, blame, origin);
     g_autofree char *causes = blame->cause == CAUSE_TOO_LATE ? why_causes_text(why) : NULL;
     bool tried = blame->suspect == SUSPECT_NONE || suspect_is_measured(why_suspect(why, blame->suspect));
+    const char *untried = why->untried->len ? " (not tried: repeated runs that are too large for a page)" : "";
     return g_strconcat(reason, tried ? "" : " (this was not tried alone)",
-                       causes ? "; the late deliveries are due to " : NULL, causes, NULL);
+                       causes ? "; the late deliveries are due to " : "", causes ? causes : "", untried, NULL);
 }
 
 /* The index of a node among those that a page shows; -1 if it is not shown. */
@@ -296,11 +297,8 @@ guint why_for_page(JsonBuilder *json, const Why *why, const NodeId *shown, uint3
     }
 
     json_add(json, "], reasons: [");
-    const char *untried = why->untried->len ? " (not tried: repeated runs that are too large for a page)" : "";
-    for (guint i = 0; i < reasons->len; i++) {
-        g_autofree char *reason = g_strconcat(reasons->pdata[i], untried, NULL);
-        json_add(json, "%s", reason);
-    }
+    for (guint i = 0; i < reasons->len; i++)
+        json_add(json, "%s", reasons->pdata[i]);
     json_add(json, "]}");
     return reasons->len;
 }

@@ -9,7 +9,6 @@
 #include "report/summary/listing.h"
 #include "report/traffic.h"
 #include "web/page/page_private.h"
-#include "web/page/page_why.h"
 
 /* Returns the chosen metrics (guint) that the summary lacks.  Free the array. */
 static GArray *further_metrics(const Page *page)
@@ -60,18 +59,11 @@ static void add_command(const Page *page)
         document_paragraph(page->document, "%s", caveat);
 }
 
-static void add_versions(const Page *page)
+static void add_meta(const Page *page, const char *label, const char *prefix, const char *key)
 {
-    g_autofree char *version = database_meta(page->samples->db, "version");
-    g_autofree char *libraries = database_meta(page->samples->db, "libraries");
-    g_autofree char *hash = database_meta(page->samples->db, "hash");
-
-    if (version)
-        document_field(page->document, "Simulator", "Banyan %s", version);
-    if (libraries)
-        document_field(page->document, "Libraries", "%s", libraries);
-    if (hash)
-        document_field(page->document, "Checksum", "%s", hash);
+    g_autofree char *value = database_meta(page->samples->db, key);
+    if (value)
+        document_field(page->document, label, "%s%s", prefix, value);
 }
 
 static void add_supplied_values(const Page *page)
@@ -97,7 +89,9 @@ void page_add_appendix(const Page *page)
 
     document_title(page->document, "How to repeat this study");
     add_command(page);
-    add_versions(page);
+    add_meta(page, "Simulator", "Banyan ", "version");
+    add_meta(page, "Libraries", "", "libraries");
+    add_meta(page, "Checksum", "", "hash");
 
     document_title(page->document, "Scenario");
     document_code(page->document, page->samples->text);

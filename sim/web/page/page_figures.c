@@ -5,7 +5,6 @@
 #include "figure/plot_gnuplot.h"
 #include "figure/plot_parts.h"
 #include "web/page/page_private.h"
-#include "web/page/page_why.h"
 
 void page_figures_free(PageFigures *figures)
 {

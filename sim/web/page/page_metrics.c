@@ -70,11 +70,11 @@ static void fit_axis(MetricChart *chart, const GArray *variants, const bool *sho
 }
 
 /* Adds the marks of the cell to *marks. */
-static void add_cell(JsonBuilder *json, const MetricChart *chart, guint variant, guint point, guint *marks)
+static void add_cell(JsonBuilder *json, const MetricChart *chart, RowId row, guint *marks)
 {
     Scale scale = chart->axis.scale;
-    JudgedCell cell = cell_as_shown(chart->samples, variant, point, chart->metric);
-    g_auto(CellText) text = cell_text(chart->samples, variant, point, chart->metric, scale);
+    JudgedCell cell = cell_as_shown(chart->samples, row.variant, row.point, chart->metric);
+    g_auto(CellText) text = cell_text(chart->samples, row.variant, row.point, chart->metric, scale);
     if (text.is_empty) {
         json_builder_add_null_value(json);
         return;
@@ -87,7 +87,8 @@ static void add_cell(JsonBuilder *json, const MetricChart *chart, guint variant,
         mean.low = fmax(mean.low, 0);
 
     g_autofree char *value = value_with_unit(text.value, scale);
-    g_autofree char *marked = g_strconcat(value, cell_symbols(chart->samples, variant, point, &cell, marks), NULL);
+    g_autofree char *marked =
+        g_strconcat(value, cell_symbols(chart->samples, row.variant, row.point, &cell, marks), NULL);
     json_add(json, "[%f, %f, %f, %s]", mean.value, mean.low, mean.high, marked);
 }
 
@@ -95,22 +96,22 @@ static void add_cell(JsonBuilder *json, const MetricChart *chart, guint variant,
 static void add_cells(JsonBuilder *json, const MetricChart *chart, GPtrArray *footnotes)
 {
     const Samples *samples = chart->samples;
-    guint points = samples->points->len, count = samples->variants->len * points, marks = 0;
+    guint marks = 0;
     json_add(json, "cells: [");
-    for (guint i = 0; i < count; i++)
-        add_cell(json, chart, i / points, i % points, &marks);
+    FOR_ROWS (row, samples)
+        add_cell(json, chart, row, &marks);
     marks_explain(samples, marks, footnotes);
 
     json_add(json, "], missing: [");
-    for (guint i = 0; i < count; i++) {
-        const char *missing = cell_as_shown(samples, i / points, i % points, chart->metric).missing;
+    FOR_ROWS (row, samples) {
+        const char *missing = cell_as_shown(samples, row.variant, row.point, chart->metric).missing;
         json_add(json, "%s", missing ? missing : "");
     }
 
     json_add(json, "], hollow: [");
     const char *why_hollow = NULL;
-    for (guint i = 0; i < count; i++) {
-        PlotCell cell = { .variant = i / points, .point = i % points, .set = "" };
+    FOR_ROWS (row, samples) {
+        PlotCell cell = { .variant = row.variant, .point = row.point, .set = "" };
         const char *reason = view_why_partial(samples, &cell, chart->metric);
         json_add(json, "%d", reason != NULL);
         why_hollow = why_hollow ? why_hollow : reason;
@@ -146,9 +147,9 @@ static void add_metric(JsonBuilder *json, const MetricChart *chart)
 static void add_runs(JsonBuilder *json, const Samples *samples, guint metric, Scale scale)
 {
     json_add(json, "runs: %d, dots: [", samples->replications);
-    for (guint cell = 0, points = samples->points->len; cell < samples->variants->len * points; cell++) {
+    FOR_ROWS (row, samples) {
         guint count;
-        const Sample *list = samples_of(samples, cell / points, cell % points, metric, &count);
+        const Sample *list = samples_of(samples, row.variant, row.point, metric, &count);
         json_add(json, "[");
         for (guint i = 0; i < MIN(count, MOST_DOTS); i++)
             json_add(json, "%f", list[i].value * scale.factor);

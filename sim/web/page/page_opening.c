@@ -49,18 +49,12 @@ char *page_title(const Samples *samples)
     return g_string_free(title, FALSE);
 }
 
-static void name_variants(Passage *passage, const Samples *samples)
+void page_list_labels(Passage *passage, const GPtrArray *labels)
 {
-    guint count = samples->variants->len;
-    if (count > MAX_STATED_VARIANTS) {
-        passage_text(passage, "%u variants", count);
-        return;
-    }
-
-    for (guint v = 0; v < count; v++) {
-        if (v > 0)
-            passage_text(passage, v + 1 < count ? ", " : " and ");
-        passage_emphasis(passage, samples_label(samples, v));
+    for (guint i = 0; i < labels->len; i++) {
+        if (i > 0)
+            passage_text(passage, i + 1 < labels->len ? ", " : " and ");
+        passage_emphasis(passage, labels->pdata[i]);
     }
 }
 
@@ -99,9 +93,11 @@ void page_add_question(const Page *page)
     passage_text(passage, "This simulation study asks %s.",
                  is_multicast(samples) ? "how reliably, how fast and at what cost data reaches its receivers"
                                        : "how much of the planned work is completed, and how long it takes");
-    if (samples->variants->len > 1) {
+    if (samples->variants->len > MAX_STATED_VARIANTS) {
+        passage_text(passage, " It compares %u variants.", samples->variants->len);
+    } else if (samples->variants->len > 1) {
         passage_text(passage, " It compares ");
-        name_variants(passage, samples);
+        page_list_labels(passage, samples->labels);
         passage_text(passage, ".");
     }
 

@@ -2,6 +2,7 @@
 /* Declarations that the files of the report share. */
 #pragma once
 #include "figure/plot.h"
+#include "figure/plot_picture.h"
 #include "report/document/document.h"
 #include "report/summary/summary.h"
 #include "web/page/page.h"
@@ -15,6 +16,9 @@ typedef struct {
     GError *missing;     /* why a figure is missing, or NULL */
 } PageFigures;
 
+/* What the repeated runs of one report share. */
+typedef struct PageWhy PageWhy;
+
 typedef struct {
     Document *document;
     Samples *samples;
@@ -22,7 +26,7 @@ typedef struct {
     const GArray *verdicts; /* on the [expect] sections, or NULL */
     const GArray *chosen;   /* the indices (guint) of the metrics to show, the most important first */
     guint start;            /* the sweep point that the replay shows first */
-    struct PageWhy *why;    /* repeats runs to explain their misses */
+    PageWhy *why;
     PageFigures *figures;
     guint *latency_cdf; /* the number of the figure with the distribution of the latency; 0: none so far */
     const char *replay; /* its HTML, or NULL */
@@ -36,6 +40,9 @@ GArray *page_choose_metrics(Samples *samples);
 /* Free the title. */
 char *page_title(const Samples *samples);
 void page_add_question(const Page *page);
+
+/* Appends labels (const char *) as a list with emphasis: "a, b and c". */
+void page_list_labels(Passage *passage, const GPtrArray *labels);
 
 /* Adds all sections to the document. */
 void page_add_sections(const Page *page);
@@ -87,6 +94,31 @@ void page_add_first_figure(const Page *page);
 
 /* Adds the figures on a subject, and sentences on each to `introduction`.  Leaves out those that add nothing. */
 void page_add_figures(const Page *page, FigureSubject subject, Passage *introduction);
+
+/* ---- the causes of misses (page_why.c) ---- */
+
+/* `samples` must outlive the state. */
+PageWhy *page_why_new(Samples *samples, bool shows_progress);
+void page_why_free(PageWhy *state);
+G_DEFINE_AUTOPTR_CLEANUP_FUNC(PageWhy, page_why_free)
+
+/* Adds the member "why" (analysis/why/why_text.h) for the picture of the run `id`.  Adds nothing if no node was
+ * missed, if the run cannot be repeated here, or if that would take long. */
+void page_why(JsonBuilder *json, PageWhy *state, gint64 id, const Picture *picture);
+
+/* Draws the misses by mechanism, as `banyan why` does.  Returns NULL without an error if the results have no miss, or if
+ * their runs cannot be repeated here, or are too large for that.  PlotAsk.data is the PageWhy.  Call it after
+ * page_why(), whose runs it need not repeat. */
+PlotMaker page_why_figure;
+
+/* Adds the table of that figure, and an example, under the same conditions. */
+void page_why_add_causes(PageWhy *state, Document *document);
+
+/* Names the most frequent cause of each variant in that table. */
+void page_why_state_causes(PageWhy *state, Passage *passage);
+
+/* Says what these have left out because of their budgets; NULL if nothing.  Free the text. */
+char *page_why_omissions(const PageWhy *state);
 
 /* ---- only in HTML; free the texts ---- */
 

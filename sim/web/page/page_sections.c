@@ -10,7 +10,6 @@
 #include "report/summary/differences.h"
 #include "report/summary/goals.h"
 #include "web/page/page_private.h"
-#include "web/page/page_why.h"
 
 static guint next_table(const Page *page)
 {

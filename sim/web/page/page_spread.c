@@ -20,7 +20,6 @@
 
 #include "figure/plot_picture.h"
 #include "web/page/page_private.h"
-#include "web/page/page_why.h"
 
 enum { ALL_NODES = 36000, ALL_LINKS = 50000 };      /* limits for all overlays together; keep the page below 1.5 MB */
 enum { LEAST_NODES = 300, MOST_NODES = 4000 };      /* range of the limit for the nodes of one overlay */
@@ -163,7 +162,7 @@ static void add_result(JsonBuilder *json, Spreads *spreads, guint variant, guint
     guint all = picture->nodes;
     plot_picture_sample(picture, spreads->most);
     add_spread(json, picture, world_of(spreads, picture, all));
-    page_why(json, spreads->page->why, samples, run, picture);
+    page_why(json, spreads->page->why, run, picture);
     json_add(json, "}");
 }
 

@@ -4,7 +4,6 @@
 #include "report/answer/answer.h"
 #include "scenario/quantity.h"
 #include "web/page/page_private.h"
-#include "web/page/page_why.h"
 
 /* ---- subjects ---- */
 
