@@ -53,7 +53,7 @@ static uint64_t pair_key(NodeId a, NodeId b)
 static void index_outside_cuts(World *world)
 {
     Changes *changes = world->changes;
-    changes->outside_cuts = g_hash_table_new_full(hash_u64, g_int64_equal, g_free, (GDestroyNotify)g_ptr_array_unref);
+    changes->outside_cuts = world_own(world, g_hash_table_new_full(hash_u64, g_int64_equal, g_free, NULL));
     for (guint i = 0; i < changes_count(changes); i++) {
         const Change *change = change_at(changes, i);
         if (!change_is_of_pair(change) || change->up || !is_outside_overlay(world, record_of_change(world, change)))
@@ -61,7 +61,8 @@ static void index_outside_cuts(World *world)
 
         uint64_t key = pair_key(change->node, change->other);
         if (!g_hash_table_contains(changes->outside_cuts, &key))
-            g_hash_table_insert(changes->outside_cuts, g_memdup2(&key, sizeof key), g_ptr_array_new());
+            g_hash_table_insert(changes->outside_cuts, g_memdup2(&key, sizeof key),
+                                world_own(world, g_ptr_array_new()));
         g_ptr_array_add(g_hash_table_lookup(changes->outside_cuts, &key), &changes->records[change->section]);
     }
 }
@@ -111,28 +112,19 @@ void failure_records_conclude(World *world)
 FailureRecord *failure_records_new(const World *world)
 {
     const GPtrArray *sections = world->scenario->failures;
-    FailureRecord *records = g_new(FailureRecord, sections->len + 1);
+    FailureRecord *records = world_new(world, FailureRecord, sections->len + 1);
     for (guint i = 0; i <= sections->len; i++) {
         records[i] = (FailureRecord){ .period = { SIM_NEVER, -1 },
                                       .first_hit = SIM_NEVER,
                                       .first_failure = SIM_NEVER,
                                       .last_failure = -1,
                                       .recurs_until = -1,
-                                      .last_repair = -1 };
+                                      .last_repair = -1,
+                                      .outages = world_array_new(world, FailurePeriod) };
         if (i < sections->len)
             read_keys(world, sections->pdata[i], &records[i]);
     }
     return records;
-}
-
-void failure_records_free(const World *world, FailureRecord *records)
-{
-    for (guint i = 0; i <= world->scenario->failures->len; i++) {
-        g_free(records[i].candidates);
-        domains_free(records[i].domains);
-        g_clear_pointer(&records[i].outages, g_array_unref);
-    }
-    g_free(records);
 }
 
 void failure_record_add(FailureRecord *record, FailurePeriod failure, bool hits)
@@ -144,8 +136,6 @@ void failure_record_add(FailureRecord *record, FailurePeriod failure, bool hits)
 
     record->hits = true;
     record->first_hit = MIN(record->first_hit, failure.begin);
-    if (!record->outages)
-        record->outages = g_array_new(FALSE, FALSE, sizeof(FailurePeriod));
     g_array_append_val(record->outages, failure);
 }
 

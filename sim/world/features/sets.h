@@ -37,7 +37,6 @@ typedef struct Sets {
     uint32_t counters; /* number of counters that the protocol has */
     DrawnSet *list;
     const Scenario *written; /* World.scenario is a copy of this one in which nodes(NAME) is a list of nodes */
-    GPtrArray *copies[2];    /* own what that copy needs: [0] blocks of memory, [1] arrays */
 } Sets;
 
 /* Returns 0 if the scenario has no section [nodes]. */

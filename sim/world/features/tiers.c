@@ -7,7 +7,6 @@
 #include "scenario/sets/tiers.h"
 #include "world/features/sets.h"
 #include "world/features/sites.h"
-#include "world/modules.h"
 #include "world/setup/start.h"
 
 /* ---- the choice of the core ---- */
@@ -53,19 +52,13 @@ void tier_choose(const World *world, Tier tier, uint64_t *is_member)
             bit_set(is_member, v);
 }
 
-static void tiers_free(World *world)
-{
-    g_clear_pointer(&world->is_client, g_free);
-}
-
 bool tiers_draw(World *world, GError **error)
 {
-    tiers_free(world);
     const Nodes *core = scenario_core(world->scenario);
     if (!core)
         return true;
 
-    world->is_client = g_new0(uint64_t, world->nodes / 64 + 1);
+    world->is_client = world_new(world, uint64_t, world->nodes / 64 + 1);
     tier_choose(world, TIER_CLIENTS, world->is_client);
     for (NodeId v = 0; v < world->nodes; v++)
         if (!bit_get(world->is_client, v))
@@ -102,5 +95,3 @@ Topology *tiers_overlay_build(const World *world, const Part *part, const Overla
     nodes_clear(core);
     return topology;
 }
-
-const Module module_tiers = { .free = tiers_free };

@@ -81,54 +81,35 @@ static bool is_regular_tree(const World *world)
            !part_has_trait(scenario, &scenario->overlay, TRAIT_GROWS_BY_NUMBER);
 }
 
-static uint32_t *links_sort(const Graph *graph, Ties ties)
+static uint32_t *links_sort(const World *world)
 {
+    const Graph *graph = world->graph;
     uint32_t links = graph->first[graph->nodes];
-    uint32_t *order = g_new(uint32_t, (size_t)links + 1);
+    uint32_t *order = world_new(world, uint32_t, (size_t)links + 1);
     for (uint32_t i = 0; i < links; i++)
         order[i] = graph->links[i].to;
 
     for (NodeId v = 0; v < graph->nodes; v++)
-        ties_sort_indices(ties, &order[graph->first[v]], graph_degree(graph, v));
+        ties_sort_indices(world->ties, &order[graph->first[v]], graph_degree(graph, v));
     return order;
 }
 
-static SendOrder *send_order_new(uint32_t *of_links)
+static void send_order_open(World *world, uint32_t *of_links)
 {
-    SendOrder *order = g_new(SendOrder, 1);
-    *order = (SendOrder){ of_links, g_array_new(FALSE, FALSE, sizeof(uint32_t)) };
-    return order;
+    world->send_order = world_new(world, SendOrder, 1);
+    *world->send_order = (SendOrder){ of_links, world_array_new(world, uint32_t) };
 }
 
 static void send_order_prepare(World *world)
 {
     if (world->ties != TIES_BY_NUMBER && world->access && !is_regular_tree(world))
-        world->send_order = send_order_new(world->graph ? links_sort(world->graph, world->ties) : NULL);
+        send_order_open(world, world->graph ? links_sort(world) : NULL);
 }
 
 static void send_order_divide(World *whole, World *shard)
 {
     if (whole->send_order)
-        shard->send_order = send_order_new(whole->send_order->of_links);
+        send_order_open(shard, whole->send_order->of_links);
 }
 
-static void send_order_free_shard(World *shard)
-{
-    if (shard->send_order)
-        g_array_unref(shard->send_order->latest);
-    g_free(shard->send_order);
-}
-
-static void send_order_free(World *world)
-{
-    if (world->send_order)
-        g_free(world->send_order->of_links);
-    send_order_free_shard(world);
-}
-
-const Module module_send_order = {
-    .prepare = send_order_prepare,
-    .divide = send_order_divide,
-    .free_shard = send_order_free_shard,
-    .free = send_order_free,
-};
+const Module module_send_order = { .prepare = send_order_prepare, .divide = send_order_divide };

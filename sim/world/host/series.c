@@ -26,19 +26,12 @@ struct ModelSeries {
     SimTime sampled;  /* scenario time of the last sample */
 };
 
-ModelSeries *model_series_new(void)
+ModelSeries *model_series_new(const World *world)
 {
-    ModelSeries *series = g_new0(ModelSeries, 1);
-    series->probes = g_array_new(FALSE, FALSE, sizeof(Probe));
-    series->accounts = g_array_new(FALSE, TRUE, sizeof(SeriesNames));
+    ModelSeries *series = world_new(world, ModelSeries, 1);
+    series->probes = world_array_new(world, Probe);
+    series->accounts = world_own(world, g_array_new(FALSE, TRUE, sizeof(SeriesNames)));
     return series;
-}
-
-void model_series_free(ModelSeries *series)
-{
-    g_array_unref(series->probes);
-    g_array_unref(series->accounts);
-    g_free(series);
 }
 
 void model_series_add(ModelSeries *series, const SeriesSource *source)

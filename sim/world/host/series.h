@@ -14,8 +14,7 @@ typedef struct {
     const void *subject;
 } SeriesSource;
 
-ModelSeries *model_series_new(void);
-void model_series_free(ModelSeries *series);
+ModelSeries *model_series_new(const World *world); /* the run owns it */
 void model_series_add(ModelSeries *series, const SeriesSource *source);
 
 /* Adds a point to each series.  Needs World.models. */

@@ -4,18 +4,6 @@
 #include <stdbool.h>
 #include <string.h>
 
-static void turn_clear(gpointer turn)
-{
-    g_free(((ClientTurn *)turn)->servers);
-}
-
-GArray *turns_new(void)
-{
-    GArray *turns = g_array_new(FALSE, FALSE, sizeof(ClientTurn));
-    g_array_set_clear_func(turns, turn_clear);
-    return turns;
-}
-
 static int by_servers_and_section(const void *a, const void *b)
 {
     const ClientTurn *one = a;

@@ -5,13 +5,11 @@
 #include <stdint.h>
 
 typedef struct {
-    char *servers;       /* equal for the clients that are counted together; belongs to the array */
+    const char *servers; /* equal for the clients that are counted together */
     const char *section; /* the name of the client's section */
     uint32_t *number;    /* where turns_assign() stores the result */
 } ClientTurn;
 
-/* Returns an empty array of ClientTurn. */
-GArray *turns_new(void);
-
-/* Counts in the order of the sections' names, so that their order in the file changes nothing. */
+/* Takes an array of ClientTurn.  Counts in the order of the sections' names, so that their order in the file
+ * changes nothing. */
 void turns_assign(GArray *turns);

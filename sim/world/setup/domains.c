@@ -24,7 +24,8 @@ uint32_t failure_group_domains(FailureScope *scope, NodeId *nodes, uint32_t coun
         return count;
 
     g_assert(!scope->record->domains);
-    const Domains *domains = scope->record->domains = domains_of_run(scope->world, text);
+    const Domains *domains = scope->record->domains =
+        world_own_with(scope->world, domains_of_run(scope->world, text), (GDestroyNotify)domains_free);
     g_autofree NodeId *first = g_new(NodeId, domains->count);
     memset(first, 0xff, domains->count * sizeof *first);
 

@@ -74,7 +74,6 @@ double load_period_rate(const LoadPeriod *period, int64_t amount, Quarters quart
 /* Returns the factor that scales the load of these quarters to the mean rate of a workload with random intervals. */
 double load_period_to_mean(const LoadPeriod *period, Quarters quarters);
 
-void account_clear(LoadAccount *account);
 void account_turn(LoadAccount *account, SimTime now); /* sets `current` for this time */
 
 static inline void account_add(LoadAccount *account, SimTime now, AccountEntry entry, NodeId node, int64_t amount)

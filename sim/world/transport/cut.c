@@ -1,39 +1,23 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "world/transport/cut.h"
 
-#include "core/memory.h"
 #include "world/transport/channel.h"
 #include "world/transport/flap.h"
 #include "world/transport/pair_table.h"
 
-static void set_cut_clear(gpointer cut)
-{
-    g_free(((SetCut *)cut)->ends);
-}
-
 void link_cuts_prepare(World *world)
 {
     if (world->cuts.links) return;
-    world->cuts.links = g_new0(LinkCuts, 1);
-    world->cuts.links->holds = pair_table_new();
-    world->cuts.links->of_sets = g_array_new(FALSE, FALSE, sizeof(SetCut));
-    g_array_set_clear_func(world->cuts.links->of_sets, set_cut_clear);
-    if (world->graph) world->cuts.links->links = big_new(world_links(world) / 64 + 1, sizeof(uint64_t));
-}
-
-void link_cuts_free(World *world)
-{
-    LinkCuts *cuts = world->cuts.links;
-    if (!cuts) return;
-    big_free(cuts->links, world_links(world) / 64 + 1, sizeof(uint64_t));
-    g_hash_table_unref(cuts->holds);
-    g_array_unref(cuts->of_sets);
-    g_free(cuts);
+    world->cuts.links = world_new(world, LinkCuts, 1);
+    world->cuts.links->holds = world_own(world, pair_table_new());
+    world->cuts.links->of_sets = world_array_new(world, SetCut);
+    if (world->graph) world->cuts.links->links = world_big_new(world, world_links(world) / 64 + 1, sizeof(uint64_t));
 }
 
 uint32_t set_cut_add(World *world, SetCut cut)
 {
     link_cuts_prepare(world);
+    world_own_with(world, cut.ends, g_free);
     g_array_append_val(world->cuts.links->of_sets, cut);
     return world->cuts.links->of_sets->len - 1;
 }
@@ -87,16 +71,11 @@ bool link_is_cut(const World *world, NodeId from, NodeId to, uint32_t link)
     return holds && *holds;
 }
 
-static void partition_clear(gpointer partition) { g_free(((Partition *)partition)->part); }
-
 uint32_t partition_add(World *world, const uint32_t *part, uint32_t from, uint32_t to, FailurePeriod period)
 {
-    Partition partition = { .part = g_memdup2(part, world->nodes * sizeof *part), .from = from, .to = to,
-                            .period = period };
-    if (!world->cuts.partitions) {
-        world->cuts.partitions = g_array_new(FALSE, FALSE, sizeof(Partition));
-        g_array_set_clear_func(world->cuts.partitions, partition_clear);
-    }
+    Partition partition = { .part = world_own_with(world, g_memdup2(part, world->nodes * sizeof *part), g_free),
+                            .from = from, .to = to, .period = period };
+    if (!world->cuts.partitions) world->cuts.partitions = world_array_new(world, Partition);
     g_array_append_val(world->cuts.partitions, partition);
     return world->cuts.partitions->len - 1;
 }
@@ -106,8 +85,6 @@ void partition_change(World *world, const Change *change)
     g_array_index(world->cuts.partitions, Partition, change->index).active = !change->up;
     world->link_changes++;
 }
-
-void partitions_free(World *world) { g_clear_pointer(&world->cuts.partitions, g_array_unref); }
 
 bool partition_divides(const World *world, NodeId from, NodeId to)
 {

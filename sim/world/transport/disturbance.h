@@ -52,7 +52,6 @@ static inline bool disturbance_blocks(const Disturbance *what)
 }
 
 void disturbances_prepare(World *world);
-void disturbances_free(World *world);
 
 /* Adds a disturbance that is not active yet.  Returns its index in the list of disturbances. */
 uint32_t disturbance_add(const FailureScope *scope, const Disturbance *what);

@@ -59,8 +59,9 @@ static void hold(World *world, const Hop *hop, uint32_t body, SimTime delay)
 {
     Delayer *delayer = world->disturbances->delayers[hop->from];
     if (!delayer) {
-        delayer = world->disturbances->delayers[hop->from] = g_new(Delayer, 1);
-        *delayer = (Delayer){ g_sequence_new(g_free), pair_table_new(), 0 };
+        delayer = world->disturbances->delayers[hop->from] = world_new(world, Delayer, 1);
+        delayer->copies = world_own_with(world, g_sequence_new(g_free), (GDestroyNotify)g_sequence_free);
+        delayer->last_due = world_own(world, pair_table_new());
     }
 
     const Message *message = &world->bodies.list[body].message;
@@ -165,20 +166,7 @@ void forwarding_node_down(World *world, NodeId node)
 static void forwarding_prepare(World *world)
 {
     if (world->disturbances->at_sender)
-        world->disturbances->delayers = g_new0(Delayer *, world->nodes);
+        world->disturbances->delayers = world_new(world, Delayer *, world->nodes);
 }
 
-static void forwarding_free(World *world)
-{
-    Delayer **delayers = world->disturbances ? world->disturbances->delayers : NULL;
-    for (NodeId v = 0; delayers && v < world->nodes; v++) {
-        if (!delayers[v])
-            continue;
-        g_sequence_free(delayers[v]->copies);
-        g_hash_table_unref(delayers[v]->last_due);
-        g_free(delayers[v]);
-    }
-    g_free(delayers);
-}
-
-const Module module_forwarding = { .prepare = forwarding_prepare, .free = forwarding_free };
+const Module module_forwarding = { .prepare = forwarding_prepare };

@@ -11,17 +11,7 @@ enum { NODES_MOST = 1 << 15 }; /* a larger table misses the caches, whereas the 
 static void last_hops_prepare(World *world)
 {
     bool pays = world->graph && world->protocol->detects && availability_changes(world) && world->nodes <= NODES_MOST;
-    world->last_hops = pays && !plain_path ? g_new0(LastHop, world->nodes) : NULL;
+    world->last_hops = pays && !plain_path ? world_new(world, LastHop, world->nodes) : NULL;
 }
 
-static void last_hops_free(World *world)
-{
-    g_clear_pointer(&world->last_hops, g_free);
-}
-
-const Module module_last_hops = {
-    .prepare = last_hops_prepare,
-    .prepare_shard = last_hops_prepare,
-    .free_shard = last_hops_free,
-    .free = last_hops_free,
-};
+const Module module_last_hops = { .prepare = last_hops_prepare, .prepare_shard = last_hops_prepare };

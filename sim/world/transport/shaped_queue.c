@@ -34,7 +34,7 @@ void shaped_queue_count(World *world, NodeId node, const Waiting *waiting, int c
 
     Access *access = world->access;
     if (!access->shaped)
-        access->shaped = pair_table_new();
+        access->shaped = world_own(world, pair_table_new());
 
     uint32_t *counts = pair_table_get(access->shaped, node, waiting->other, PRIORITIES * sizeof *counts);
     counts[waiting->priority] += (uint32_t)change;

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "world/transport/silence.h"
 
-#include "core/memory.h"
 #include "world/availability.h"
 #include "world/modules.h"
 
@@ -10,21 +9,18 @@ typedef struct {
     SimTime begin, end;
 } Wait;
 
-/* Each node has one, and only its thread uses it. */
-typedef struct Silence {
-    GHashTable *waits; /* maps a sender to its latest Wait; NULL: none yet */
-} Silence;
-
-static Wait *wait_get(Silence *silence, NodeId sender)
+/* The table of a node maps each sender to its latest Wait.  Only the node's thread uses it. */
+static Wait *wait_get(const World *world, NodeId down, NodeId sender)
 {
-    if (!silence->waits)
-        silence->waits = g_hash_table_new_full(NULL, NULL, NULL, g_free);
+    GHashTable **waits = &world->silences[down];
+    if (!*waits)
+        *waits = world_own(world, g_hash_table_new_full(NULL, NULL, NULL, g_free));
 
-    Wait *wait = g_hash_table_lookup(silence->waits, GUINT_TO_POINTER(sender));
+    Wait *wait = g_hash_table_lookup(*waits, GUINT_TO_POINTER(sender));
     if (!wait) {
         wait = g_new(Wait, 1);
         *wait = (Wait){ -1, -1 };
-        g_hash_table_insert(silence->waits, GUINT_TO_POINTER(sender), wait);
+        g_hash_table_insert(*waits, GUINT_TO_POINTER(sender), wait);
     }
     return wait;
 }
@@ -37,7 +33,7 @@ SimTime silence_before_reset(World *world, NodeId sender, NodeId down)
 
     /* Messages that were in flight when the sender gave up belong to the same connection. */
     SimTime round_trip = world_latency(world, sender, down) + world_latency(world, down, sender);
-    Wait *wait = wait_get(&world->silences[down], sender);
+    Wait *wait = wait_get(world, down, sender);
     bool continues = wait->begin >= MAX(outage->begin, 0) && world->now - round_trip < wait->end &&
                      up_during(world, sender, wait->begin, world->now);
     if (continues)
@@ -63,14 +59,7 @@ bool silence_ended_by_restart(const World *world, NodeId sender, NodeId other)
 static void silence_prepare(World *world)
 {
     if (world->scenario->network.crashed_nodes)
-        world->silences = big_new(world->nodes, sizeof(Silence));
+        world->silences = world_big_new(world, world->nodes, sizeof(GHashTable *));
 }
 
-static void silence_free(World *world)
-{
-    for (NodeId v = 0; world->silences && v < world->nodes; v++)
-        g_clear_pointer(&world->silences[v].waits, g_hash_table_unref);
-    big_free(world->silences, world->nodes, sizeof(Silence));
-}
-
-const Module module_silence = { .prepare = silence_prepare, .free = silence_free };
+const Module module_silence = { .prepare = silence_prepare };

@@ -81,12 +81,13 @@ const StepCounts *margin_counts(const Margins *margins, uint32_t part, guint ste
     return margins->counts[part] && margins->counts[part][step] ? margins->counts[part][step] : &none;
 }
 
-static StepCounts *counts_at(Margins *margins, uint32_t part, guint step)
+static StepCounts *counts_at(const World *world, uint32_t part, guint step)
 {
+    Margins *margins = world->observers.margins;
     if (G_UNLIKELY(!margins->counts[part]))
-        margins->counts[part] = g_new0(StepCounts *, margins->steps->len);
+        margins->counts[part] = world_new(world, StepCounts *, margins->steps->len);
     if (G_UNLIKELY(!margins->counts[part][step]))
-        margins->counts[part][step] = g_new0(StepCounts, 1);
+        margins->counts[part][step] = world_new(world, StepCounts, 1);
     return margins->counts[part][step];
 }
 
@@ -112,7 +113,7 @@ typedef struct {
 
 static void part_add(const World *world, uint32_t part, Place place, const CostCounts *more)
 {
-    StepCounts *counts = counts_at(world->observers.margins, part, place.step);
+    StepCounts *counts = counts_at(world, part, place.step);
     cost_counts_add(place.is_background ? &counts->background : &counts->about, more);
 }
 
@@ -253,14 +254,14 @@ void margin_segments(World *world, const Message *message, uint64_t bytes)
 
 void margin_copies(World *world, int64_t parts)
 {
-    counts_at(world->observers.margins, PART_ALL, step_now(world))->about.copies += parts;
+    counts_at(world, PART_ALL, step_now(world))->about.copies += parts;
 }
 
 /* ---- deliveries ---- */
 
 void margin_reached(World *world, const PublicationState *publication, NodeId node)
 {
-    StepCounts *counts = counts_at(world->observers.margins, PART_ALL, step_now(world));
+    StepCounts *counts = counts_at(world, PART_ALL, step_now(world));
     if (!availability_changes(world) || own_node_up_during(world, node, publication->public.published, world->now))
         counts->spreads = true;
     else
@@ -276,7 +277,7 @@ void margin_delivered(World *world, const PublicationState *publication, Deliver
     if (delivery.stayed)
         return;
 
-    StepCounts *counts = counts_at(world->observers.margins, PART_ALL, place.step);
+    StepCounts *counts = counts_at(world, PART_ALL, place.step);
     counts->caught_up++;
     counts->caught_up_bytes += more.useful;
 }
@@ -308,15 +309,15 @@ static void margins_prepare(World *world)
     if (world->real || (!has_window && !world->publishing->has_warmup))
         return;
 
-    Margins *margins = world->observers.margins = g_new0(Margins, 1);
-    margins->steps = g_array_new(FALSE, FALSE, sizeof(MarginStep));
+    Margins *margins = world->observers.margins = world_new(world, Margins, 1);
+    margins->steps = world_array_new(world, MarginStep);
     step_add(margins->steps, world->warmup, false);
     step_add(margins->steps, first, false);
     margins->part_count = part_of_cell(world, world->observers.subtotals->workloads * world->group_count);
-    margins->counts = g_new0(StepCounts **, margins->part_count);
+    margins->counts = world_new(world, StepCounts **, margins->part_count);
 
     if (world->publishing->has_warmup)
-        margins->warmup_payload = g_rc_box_alloc0(world->nodes * sizeof(uint32_t));
+        margins->warmup_payload = world_new(world, uint32_t, world->nodes);
     if (!has_window)
         return;
 
@@ -337,11 +338,8 @@ static void margins_divide(World *whole, World *shard)
     if (!whole->observers.margins)
         return;
 
-    Margins *margins = shard->observers.margins = g_memdup2(whole->observers.margins, sizeof *margins);
-    margins->steps = g_array_ref(margins->steps);
-    if (margins->warmup_payload)
-        margins->warmup_payload = g_rc_box_acquire(margins->warmup_payload);
-    margins->counts = g_new0(StepCounts **, margins->part_count);
+    Margins *margins = shard->observers.margins = world_copy(shard, whole->observers.margins);
+    margins->counts = world_new(shard, StepCounts **, margins->part_count);
 }
 
 static void step_counts_add(StepCounts *sum, const StepCounts *more)
@@ -360,28 +358,7 @@ static void margins_add(World *whole, const World *shard)
     for (uint32_t part = 0; own && part < own->part_count; part++)
         for (guint step = 0; own->counts[part] && step < own->steps->len; step++)
             if (own->counts[part][step])
-                step_counts_add(counts_at(whole->observers.margins, part, step), own->counts[part][step]);
+                step_counts_add(counts_at(whole, part, step), own->counts[part][step]);
 }
 
-static void margins_free(World *world)
-{
-    Margins *margins = g_steal_pointer(&world->observers.margins);
-    if (!margins)
-        return;
-
-    for (uint32_t part = 0; part < margins->part_count; part++) {
-        for (guint step = 0; margins->counts[part] && step < margins->steps->len; step++)
-            g_free(margins->counts[part][step]);
-        g_free(margins->counts[part]);
-    }
-    g_free(margins->counts);
-    g_array_unref(margins->steps);
-    g_clear_pointer(&margins->warmup_payload, g_rc_box_release);
-    g_free(margins);
-}
-
-const Module module_margins = { .prepare = margins_prepare,
-                                .divide = margins_divide,
-                                .add_last = margins_add,
-                                .free_shard = margins_free,
-                                .free = margins_free };
+const Module module_margins = { .prepare = margins_prepare, .divide = margins_divide, .add_last = margins_add };

@@ -8,7 +8,7 @@
 #pragma once
 #include "world/world_private.h"
 
-/* Fills Observation.uses, which the caller frees, and adds the notes.  A stream that is too short gets only a note.  Call
+/* Fills Observation.uses, and adds the notes.  A stream that is too short gets only a note.  Call
  * it after the last event, before the other remarks. */
 void overload_judge(World *world);
 

@@ -3,7 +3,6 @@
 
 #include <string.h>
 
-#include "core/memory.h"
 #include "scenario/own/requested.h"
 #include "world/host/models.h"
 #include "world/modules.h"
@@ -72,13 +71,8 @@ static void peaks_prepare(World *world)
     if (!requested || !strstr(requested, UPLOAD_PEAK) || scenario->settings.run_on == RUN_ON_SOCKETS)
         return;
 
-    world->observers.peaks = big_new(world->nodes, sizeof(NodePeak));
+    world->observers.peaks = world_big_new(world, world->nodes, sizeof(NodePeak));
     world->watched.counts = true;
 }
 
-static void peaks_free(World *world)
-{
-    big_free(world->observers.peaks, world->nodes, sizeof(NodePeak));
-}
-
-const Module module_peaks = { .prepare = peaks_prepare, .free = peaks_free };
+const Module module_peaks = { .prepare = peaks_prepare };

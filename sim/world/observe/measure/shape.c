@@ -27,7 +27,7 @@ typedef struct Shape {
     Values steps[SERIES_STEPS];
     uint32_t sampled; /* number of items in `steps` */
     Values last;
-    uint64_t *last_up; /* static overlay: the nodes that were up when `last` was measured; else NULL */
+    uint64_t *last_up; /* the nodes that were up when `last` was measured */
 } Shape;
 
 static bool is_complete(const World *world)
@@ -88,11 +88,10 @@ static Values values_now(World *world, uint32_t step)
 {
     Shape *shape = world->observers.shape;
     size_t bytes = world->words * sizeof *world->up;
-    if (shape->last_up && memcmp(shape->last_up, world->up, bytes) == 0)
+    if (!world->live && memcmp(shape->last_up, world->up, bytes) == 0)
         return shape->last;
 
-    g_free(shape->last_up);
-    shape->last_up = world->live ? NULL : g_memdup2(world->up, bytes);
+    memcpy(shape->last_up, world->up, bytes);
     shape->last = values_measure(world, step);
     return shape->last;
 }
@@ -182,15 +181,12 @@ void shape_report(World *world)
 
 static void shape_prepare(World *world)
 {
-    if (world->scenario->record.shape)
-        world->observers.shape = g_new0(Shape, 1);
+    if (!world->scenario->record.shape)
+        return;
+
+    Shape *shape = world->observers.shape = world_new(world, Shape, 1);
+    shape->last = (Values){ { NAN, NAN } }; /* of an overlay in which no node is up */
+    shape->last_up = world_new(world, uint64_t, world->words);
 }
 
-static void shape_free(World *world)
-{
-    if (world->observers.shape)
-        g_free(world->observers.shape->last_up);
-    g_free(world->observers.shape);
-}
-
-const Module module_shape = { .prepare = shape_prepare, .free = shape_free };
+const Module module_shape = { .prepare = shape_prepare };

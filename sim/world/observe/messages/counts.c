@@ -43,7 +43,7 @@ static void counts_prepare(World *world)
 {
     if (!world->scenario->record.messages)
         return;
-    world->observers.kind_counts = g_new0(KindCount, MESSAGE_SLOTS);
+    world->observers.kind_counts = world_new(world, KindCount, MESSAGE_SLOTS);
     world->watched.counts = true;
 }
 
@@ -56,15 +56,4 @@ static void counts_add(World *whole, World *shard)
     kind_counts_reset(shard);
 }
 
-static void counts_free(World *world)
-{
-    g_clear_pointer(&world->observers.kind_counts, g_free);
-}
-
-const Module module_kind_counts = {
-    .prepare = counts_prepare,
-    .prepare_shard = counts_prepare,
-    .add = counts_add,
-    .free_shard = counts_free,
-    .free = counts_free,
-};
+const Module module_kind_counts = { .prepare = counts_prepare, .prepare_shard = counts_prepare, .add = counts_add };

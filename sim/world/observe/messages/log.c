@@ -295,14 +295,14 @@ static void log_prepare(World *world)
         return;
 
     world->watched.copies = true;
-    MessageLog *log = world->observers.message_log = g_new(MessageLog, 1);
+    MessageLog *log = world->observers.message_log = world_new(world, MessageLog, 1);
     *log = (MessageLog){
-        .rows = g_array_new(FALSE, FALSE, sizeof(LoggedMessage)),
-        .in_flight = g_hash_table_new_full(g_int64_hash, g_int64_equal, equal_messages_free, NULL),
+        .rows = world_array_new(world, LoggedMessage),
+        .in_flight = world_own(world, g_hash_table_new_full(g_int64_hash, g_int64_equal, equal_messages_free, NULL)),
         .failure = -1,
-        .failed = g_new0(uint64_t, world->words),
-        .near = g_new0(uint64_t, world->words),
-        .landmarks = { g_hash_table_new(NULL, NULL), g_hash_table_new(NULL, NULL) },
+        .failed = world_new(world, uint64_t, world->words),
+        .near = world_new(world, uint64_t, world->words),
+        .landmarks = { world_own(world, g_hash_table_new(NULL, NULL)), world_own(world, g_hash_table_new(NULL, NULL)) },
         .complete_from = -1,
         .complete_until = -1,
     };
@@ -320,19 +320,4 @@ static Needs log_needs(const World *world)
                     .time_order = "[record] sequence lists the messages in the order of time" };
 }
 
-static void log_free(World *world)
-{
-    MessageLog *log = g_steal_pointer(&world->observers.message_log);
-    if (!log)
-        return;
-
-    g_array_unref(log->rows);
-    g_hash_table_unref(log->in_flight);
-    g_hash_table_unref(log->landmarks[0]);
-    g_hash_table_unref(log->landmarks[1]);
-    g_free(log->failed);
-    g_free(log->near);
-    g_free(log);
-}
-
-const Module module_message_log = { .prepare = log_prepare, .needs = log_needs, .free = log_free };
+const Module module_message_log = { .prepare = log_prepare, .needs = log_needs };

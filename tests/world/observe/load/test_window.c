@@ -44,11 +44,11 @@ static World *world_of(const char *keys, const char *tail)
     world->seen.all = (Deliveries){ .deliveries = 100, .useful = 100, .sent[MESSAGE_PAYLOAD] = 100 };
 
     Margins *margins = world->observers.margins;
-    margins->counts[PART_ALL] = g_new0(StepCounts *, margins->steps->len);
+    margins->counts[PART_ALL] = world_new(world, StepCounts *, margins->steps->len);
     g_array_set_size(margins->steps, STEP_TAIL);
     for (SimTime time = world->watched.last_publication; time < world->end; time += SIM_S) {
         guchar letter = *tail ? (guchar)*tail++ : '.';
-        margins->counts[PART_ALL][margins->steps->len] = g_memdup2(&letters[letter], sizeof(StepCounts));
+        margins->counts[PART_ALL][margins->steps->len] = world_copy(world, &letters[letter]);
         g_array_append_vals(margins->steps, &(MarginStep){ time, letter == 'R' }, 1);
     }
     return world;
