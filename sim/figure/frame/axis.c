@@ -605,8 +605,9 @@ GArray *axis_ticks(const PlotAxis *axis, double length, bool horizontal)
     return ticks;
 }
 
-double axis_widest(const GArray *ticks)
+double axis_widest_tick(const PlotAxis *axis, double length, bool horizontal)
 {
+    g_autoptr(GArray) ticks = axis_ticks(axis, length, horizontal);
     double widest = 0;
     for (guint i = 0; i < ticks->len; i++)
         widest = fmax(widest, frame_width(tick_at(ticks, i)->text));

@@ -112,4 +112,6 @@ typedef struct {
 
 /* Returns ticks (an array of AxisTick) whose texts do not touch on an axis that is `length` mm long. */
 GArray *axis_ticks(const PlotAxis *axis, double length, bool horizontal);
-double axis_widest(const GArray *ticks); /* width of the widest text, mm */
+
+/* The width of the widest of these texts, mm. */
+double axis_widest_tick(const PlotAxis *axis, double length, bool horizontal);

@@ -143,6 +143,16 @@ double frame_share_height(PlotSheet *sheet, double rest, guint count, double usu
 
 /* ---- lines, marks and panels ---- */
 
+double frame_x(const FrameBox *box, const PlotAxis *axis, double value)
+{
+    return box->left + box->width * axis_share(axis, value);
+}
+
+double frame_y(const FrameBox *box, const PlotAxis *axis, double value)
+{
+    return box->top + box->height * (1 - axis_share(axis, value));
+}
+
 int frame_look(PlotSheet *sheet, const Paint *paint, double width)
 {
     bool styled = !paint->own && paint->number < STYLE_COLOURS; /* then --style may change the colour */
@@ -223,6 +233,14 @@ void frame_guide(PlotSheet *sheet, const FrameBox *box, const PlotAxis *axis, co
         frame_line(sheet, box->left, y, right, y, colour);
 }
 
+void frame_guides(PlotSheet *sheet, const FrameBox *box, const PlotAxis *x, const PlotAxis *y, const GArray *guides)
+{
+    for (guint i = 0; i < guides->len; i++) {
+        const FrameGuide *guide = &g_array_index(guides, FrameGuide, i);
+        frame_guide(sheet, box, guide->vertical ? x : y, guide);
+    }
+}
+
 void frame_block(PlotSheet *sheet, int look, bool hollow)
 {
     plot_sheet_block(sheet);
@@ -255,8 +273,8 @@ void frame_x_ticks(PlotSheet *sheet, const FrameBox *box, const PlotAxis *axis, 
 {
     for (guint i = 0; i < ticks->len; i++) {
         const AxisTick *tick = &g_array_index(ticks, AxisTick, i);
-        frame_word(sheet, box->left + box->width * axis_share(axis, tick->at), box->top + box->height + X_TICK_OFFSET,
-                   FRAME_CENTER, FRAME_SOFT, tick->text);
+        frame_word(sheet, frame_x(box, axis, tick->at), box->top + box->height + X_TICK_OFFSET, FRAME_CENTER,
+                   FRAME_SOFT, tick->text);
     }
 }
 
@@ -264,7 +282,7 @@ void frame_y_ticks(PlotSheet *sheet, const FrameBox *box, const PlotAxis *axis, 
 {
     for (guint i = 0; i < ticks->len; i++) {
         const AxisTick *tick = &g_array_index(ticks, AxisTick, i);
-        frame_word(sheet, box->left - FRAME_TICK_GAP, box->top + box->height * (1 - axis_share(axis, tick->at)),
-                   FRAME_RIGHT, FRAME_SOFT, tick->text);
+        frame_word(sheet, box->left - FRAME_TICK_GAP, frame_y(box, axis, tick->at), FRAME_RIGHT, FRAME_SOFT,
+                   tick->text);
     }
 }

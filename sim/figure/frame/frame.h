@@ -29,6 +29,10 @@ typedef struct {
 } FrameBox;
 typedef enum { FRAME_LEFT, FRAME_CENTER, FRAME_RIGHT } FrameAnchor;
 
+/* Where a value of a horizontal or a vertical axis lies in a panel. */
+double frame_x(const FrameBox *box, const PlotAxis *axis, double value);
+double frame_y(const FrameBox *box, const PlotAxis *axis, double value);
+
 double frame_width(const char *text);
 
 /* The width of the longest line of a text in lines that are at most `room` wide. */
@@ -115,6 +119,9 @@ typedef struct {
 
 /* Draws the line in a panel; `axis` is the one that it crosses. */
 void frame_guide(PlotSheet *sheet, const FrameBox *box, const PlotAxis *axis, const FrameGuide *guide);
+
+/* The same for an array of them: the vertical ones cross `x`, and the others `y`. */
+void frame_guides(PlotSheet *sheet, const FrameBox *box, const PlotAxis *x, const PlotAxis *y, const GArray *guides);
 
 /* ---- the names of curves (names.c) ---- */
 

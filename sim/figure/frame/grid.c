@@ -44,7 +44,6 @@ typedef struct {
     GArray *ends;                    /* array of FrameName: all that stands to the right of the panels */
     double left, gap, width, height; /* of the panels */
     double over;                     /* height of what stands above each panel */
-    GArray *x_ticks, *y_ticks;
 } GridLayout;
 
 /* The name of a failure or a vertical guide, above the first panel. */
@@ -143,7 +142,7 @@ static GArray *ends_of(const GridLayout *layout, guint panel)
     return names;
 }
 
-/* Chooses the number of panels in a row, their width, and the ticks of the x axis. */
+/* Chooses the number of panels in a row, and their width. */
 static void divide_width(GridLayout *layout)
 {
     const Grid *grid = layout->grid;
@@ -170,9 +169,7 @@ static void divide_width(GridLayout *layout)
         layout->left = fmax(layout->left, layout->gap / 2);
         layout->width = (paper - layout->left - right + layout->gap) / layout->across - layout->gap;
 
-        g_clear_pointer(&layout->x_ticks, g_array_unref);
-        layout->x_ticks = axis_ticks(grid->x, layout->width, true);
-        double needed = axis_widest(layout->x_ticks) + 1;
+        double needed = axis_widest_tick(grid->x, layout->width, true) + 1;
         if (needed <= layout->gap)
             break;
         layout->gap = needed;
@@ -306,6 +303,14 @@ static bool write_panels(const GridLayout *layout, double top)
 {
     const Grid *grid = layout->grid;
     PlotSheet *sheet = layout->sheet;
+
+    g_autoptr(GArray) x_ticks = axis_ticks(grid->x, layout->width, true);
+    g_autoptr(GArray) y_ticks = axis_ticks(grid->y, layout->height, false);
+    PlotAxis x = *grid->x;
+    x.zero = false; /* the label `xzero`, or else the data, has the place of 0 on this axis */
+    frame_axis(sheet, 'x', &x, x_ticks);
+    frame_axis(sheet, 'y', grid->y, y_ticks);
+
     FrameBox box = { .width = layout->width, .height = layout->height };
     bool complete = true;
     for (guint i = 0; i < grid->panels->len; i++) {
@@ -318,17 +323,16 @@ static bool write_panels(const GridLayout *layout, double top)
         frame_text(sheet, box.left, box.top - TITLE_GAP - frame_height(panel->title, box.width), box.width, FRAME_LEFT,
                    panel->colour, panel->title);
 
-        for (guint g = 0; g < grid->guides->len; g++)
-            frame_guide(sheet, &box, guide_at(grid, g)->vertical ? grid->x : grid->y, guide_at(grid, g));
+        frame_guides(sheet, &box, grid->x, grid->y, grid->guides);
 
         g_autoptr(GArray) ends = ends_of(layout, i);
         if (!grid_fill_panel(sheet, grid, panel, &box, ends))
             complete = false;
 
         if (!grid->column || i + 1 == grid->panels->len)
-            frame_x_ticks(sheet, &box, grid->x, layout->x_ticks);
+            frame_x_ticks(sheet, &box, grid->x, x_ticks);
         if (!column)
-            frame_y_ticks(sheet, &box, grid->y, layout->y_ticks);
+            frame_y_ticks(sheet, &box, grid->y, y_ticks);
         write_ends(layout, ends, &box);
     }
     return complete;
@@ -357,9 +361,9 @@ bool grid_place(PlotSheet *sheet, const Grid *grid)
     g_autoptr(GArray) ends = g_array_new(FALSE, FALSE, sizeof(FrameName));
     GridLayout layout = { .sheet = sheet, .grid = grid, .over = HEADROOM_MIN, .ends = ends };
 
-    g_autoptr(GArray) dense = axis_ticks(grid->y, FRAME_LONG_AXIS, false),
-                      sparse = axis_ticks(grid->y, HEIGHT_MIN, false);
-    layout.left = FRAME_EDGE + fmax(axis_widest(dense), axis_widest(sparse)) + FRAME_TICK_GAP;
+    double widest =
+        fmax(axis_widest_tick(grid->y, FRAME_LONG_AXIS, false), axis_widest_tick(grid->y, HEIGHT_MIN, false));
+    layout.left = FRAME_EDGE + widest + FRAME_TICK_GAP;
     if (grid->aligned)
         layout.left = fmax(layout.left, ALIGNED);
 
@@ -371,18 +375,11 @@ bool grid_place(PlotSheet *sheet, const Grid *grid)
     double top = write_head(&layout);
     double around = top + layout.down * (layout.over + space_below(grid)) + FRAME_TICKS - space_below(grid);
     layout.height = panel_height(&layout, around + frame_foot_height(sheet, grid->x->title));
-    layout.y_ticks = axis_ticks(grid->y, layout.height, false);
 
-    PlotAxis x = *grid->x;
-    x.zero = false; /* the label `xzero`, or else the data, has the place of 0 on this axis */
-    frame_axis(sheet, 'x', &x, layout.x_ticks);
-    frame_axis(sheet, 'y', grid->y, layout.y_ticks);
     bool complete = write_panels(&layout, top);
 
     double center = layout.left + (layout.across * (layout.width + layout.gap) - layout.gap) / 2;
     frame_foot(sheet, grid->x->title, center, around + layout.down * layout.height);
 
-    g_array_unref(layout.x_ticks);
-    g_array_unref(layout.y_ticks);
     return complete;
 }

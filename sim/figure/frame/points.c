@@ -26,16 +26,6 @@ static PlacedPoint *placed_at(const GArray *spots, guint i)
     return &g_array_index(spots, PlacedPoint, i);
 }
 
-static double x_of(const Grid *grid, const FrameBox *box, double value)
-{
-    return box->left + box->width * axis_share(grid->x, value);
-}
-
-static double y_of(const Grid *grid, const FrameBox *box, double value)
-{
-    return box->top + box->height * (1 - axis_share(grid->y, value));
-}
-
 static bool named_nearby(const PlacedPoint *own, const GArray *spots)
 {
     for (guint i = 0; i < spots->len; i++) {
@@ -94,7 +84,8 @@ static GArray *spots_of(LabelPlacer *placer, PlotSheet *sheet, const Grid *grid,
         if (point->block < panel->first || point->block > panel->last)
             continue;
 
-        PlacedPoint spot = { x_of(grid, box, point->x), y_of(grid, box, point->y), point, point->text, false };
+        PlacedPoint spot = { frame_x(box, grid->x, point->x), frame_y(box, grid->y, point->y), point, point->text,
+                             false };
         if (point->joined)
             placer_add_line(placer, last.x, last.y, spot.x, spot.y);
         if (point->ring)
@@ -115,7 +106,7 @@ static void add_guides(LabelPlacer *placer, const Grid *grid, const FrameBox *bo
 {
     for (guint i = 0; i < grid->guides->len; i++) {
         const FrameGuide *guide = &g_array_index(grid->guides, FrameGuide, i);
-        double x = x_of(grid, box, guide->at), y = y_of(grid, box, guide->at);
+        double x = frame_x(box, grid->x, guide->at), y = frame_y(box, grid->y, guide->at);
         if (guide->vertical)
             placer_add_line(placer, x, box->top, x, box->top + box->height);
         else
@@ -127,7 +118,7 @@ static void name_guides(LabelPlacer *placer, const Grid *grid, const FrameBox *b
 {
     for (guint i = 0; grid->named_points && i < grid->guides->len; i++) {
         const FrameGuide *guide = &g_array_index(grid->guides, FrameGuide, i);
-        double y = y_of(grid, box, guide->at);
+        double y = frame_y(box, grid->y, guide->at);
         int colour = guide->floor ? FRAME_SOFT : FRAME_INK;
         if (!guide->vertical && !placer_label_line(placer, y, guide->text, colour, !guide->floor))
             (void)placer_label_line(placer, y, guide->word, colour, !guide->floor); /* the caption names it, too */
@@ -157,13 +148,13 @@ static double last_crossing(const Grid *grid, const FrameBox *box, int look, dou
     double found = NAN;
     for (guint i = 1; i < grid->points->len; i++) {
         const GridPoint *to = &g_array_index(grid->points, GridPoint, i);
-        double from_y = y_of(grid, box, to[-1].y);
-        double rise = y_of(grid, box, to->y) - from_y;
+        double from_y = frame_y(box, grid->y, to[-1].y);
+        double rise = frame_y(box, grid->y, to->y) - from_y;
         if (to->look != look || !to->joined || rise == 0)
             continue;
 
         double part = (edge - from_y) / rise;
-        double x = (1 - part) * x_of(grid, box, to[-1].x) + part * x_of(grid, box, to->x);
+        double x = (1 - part) * frame_x(box, grid->x, to[-1].x) + part * frame_x(box, grid->x, to->x);
         if (part >= 0 && part <= 1 && x >= box->left && x <= box->left + box->width)
             found = x;
     }

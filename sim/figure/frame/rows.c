@@ -54,11 +54,6 @@ static double head_width(const char *head)
     return head ? FRAME_SMALL * frame_width(head) : 0;
 }
 
-static double x_of(const FrameRows *rows, const FrameBox *box, double value)
-{
-    return box->left + box->width * axis_share(&rows->axis, value);
-}
-
 PlotSheet *rows_sheet_new(double width, double height)
 {
     return plot_sheet_new("rows.gp", width, height,
@@ -97,8 +92,7 @@ static Columns divide_width(const PlotSheet *sheet, const FrameRows *rows, Frame
     room.names = fmin(room.names, fmin(fmax(TEXTS_SHARE_MAX * sheet->width - numbers, NAMES_WIDTH_MIN),
                                        NAMES_SHARE_MAX * sheet->width));
 
-    g_autoptr(GArray) ticks = axis_ticks(&rows->axis, FRAME_LONG_AXIS, true);
-    double overhang = axis_widest(ticks) / 2 + FRAME_EDGE;
+    double overhang = axis_widest_tick(&rows->axis, FRAME_LONG_AXIS, true) / 2 + FRAME_EDGE;
     box->left = fmax(FRAME_EDGE + room.names + PANEL_GAP, overhang);
     box->width = sheet->width - box->left - fmax(FRAME_EDGE + numbers + PANEL_GAP, overhang);
     return room;
@@ -124,8 +118,8 @@ static void name_parts(PlotSheet *sheet, const FrameRows *rows, const FrameRow *
     double start = 0;
     for (guint k = 0; k < part_count(rows); k++) {
         g_autofree char *text = value_text(row->parts[k] / rows->axis.scale.factor, rows->axis.scale);
-        double left = fmax(x_of(rows, line, start), line->left);
-        double right = fmin(x_of(rows, line, start + row->parts[k]), line->left + line->width);
+        double left = fmax(frame_x(line, &rows->axis, start), line->left);
+        double right = fmin(frame_x(line, &rows->axis, start + row->parts[k]), line->left + line->width);
         if (right - left >= FRAME_SMALL * frame_width(text) + TEXT_PADDING && line->height > LABELLED_ROW_MIN)
             frame_small(sheet, (left + right) / 2, line->top + line->height / 2, FRAME_CENTER,
                         shades[k].dark ? FRAME_WHITE : FRAME_INK, text);
@@ -154,7 +148,7 @@ static void write_row(PlotSheet *sheet, const FrameRows *rows, guint i, const Fr
 
     double share = axis_share(&rows->axis, row->value);
     if (row->bound && share >= 0 && share <= 1)
-        frame_bound_on(sheet, &rows->axis, x_of(rows, box, row->value), top + step / 2, false, look);
+        frame_bound_on(sheet, &rows->axis, frame_x(box, &rows->axis, row->value), top + step / 2, false, look);
 
     frame_text(sheet, box->left - PANEL_GAP, top + (step - frame_height(row->name, room->names)) / 2, room->names,
                FRAME_RIGHT, look, row->name);
@@ -167,11 +161,11 @@ static void write_row(PlotSheet *sheet, const FrameRows *rows, guint i, const Fr
     if (!rows->guides || !rows->guides->len)
         name_parts(sheet, rows, row, &line);
     if (rows->sides[0] && zero >= 0 && zero <= 1)
-        frame_line(sheet, x_of(rows, box, 0), top, x_of(rows, box, 0), top + step, FRAME_INK);
+        frame_line(sheet, frame_x(box, &rows->axis, 0), top, frame_x(box, &rows->axis, 0), top + step, FRAME_INK);
 
     for (guint g = 0; rows->guides && g < rows->guides->len; g++) {
         const FrameGuide *guide = &g_array_index(rows->guides, FrameGuide, g);
-        bool crosses_words = x_of(rows, box, guide->at) > right - width - FRAME_EDGE;
+        bool crosses_words = frame_x(box, &rows->axis, guide->at) > right - width - FRAME_EDGE;
         if (!crosses_words)
             frame_guide(sheet, &line, &rows->axis, guide);
     }
@@ -197,7 +191,7 @@ static void write_heads(PlotSheet *sheet, const FrameRows *rows, FrameBox *box, 
         const FrameGuide *guide = &g_array_index(rows->guides, FrameGuide, g);
         const char *text = frame_width(guide->text) <= sheet->width / 2 ? guide->text : guide->word;
         double half = fmin(frame_width(text), right - FRAME_EDGE) / 2;
-        double x = CLAMP(x_of(rows, box, guide->at), half + FRAME_EDGE, right - half);
+        double x = CLAMP(frame_x(box, &rows->axis, guide->at), half + FRAME_EDGE, right - half);
         box->top += frame_text(sheet, x, box->top - GUIDE_LABEL_GAP, 2 * half, FRAME_CENTER, FRAME_INK, text);
     }
     if (!rows->heads[1])
@@ -228,7 +222,7 @@ static double least_height(const PlotSheet *sheet, const FrameRows *rows, const 
 /* Labels the negative and the positive side of the axis.  `half` is the maximum width of each label. */
 static void write_sides(PlotSheet *sheet, const FrameRows *rows, const FrameBox *box, double half)
 {
-    double middle = box->left + box->width / 2, zero = x_of(rows, box, 0);
+    double middle = box->left + box->width / 2, zero = frame_x(box, &rows->axis, 0);
     for (int i = 0; i < 2; i++) {
         double reach = fmax(box->width / 2, fmin(frame_width(rows->sides[i]), half) + SIDE_GAP);
         double inner = reach - SIDE_SHARE_MIN * fmin(frame_width(rows->sides[i]), half);

@@ -169,10 +169,9 @@ static void divide_width(Layout *layout)
             values = fmax(values, frame_width(strip->notes[k]));
     }
 
-    g_autoptr(GArray) x_ticks = axis_ticks(figure->x, FRAME_LONG_AXIS, true);
-    g_autoptr(GArray) y_ticks = axis_ticks(figure->y, FRAME_LONG_AXIS, false);
-    double overhang = axis_widest(x_ticks) / 2;
-    double left = (layout->names > 0 ? layout->names + TEXT_GAP : 0) + axis_widest(y_ticks) + FRAME_TICK_GAP;
+    double overhang = axis_widest_tick(figure->x, FRAME_LONG_AXIS, true) / 2;
+    double numbers = axis_widest_tick(figure->y, FRAME_LONG_AXIS, false);
+    double left = (layout->names > 0 ? layout->names + TEXT_GAP : 0) + numbers + FRAME_TICK_GAP;
     layout->box.left = FRAME_EDGE + fmax(left, overhang);
     layout->box.width = paper - layout->box.left - (layout->is_wide ? TEXT_GAP + values : overhang) - FRAME_EDGE;
 }
@@ -244,10 +243,7 @@ void strips_place(PlotSheet *sheet, const Strips *figure)
         if (layout.is_wide)
             write_beside(&layout, &figure->strips[i]);
 
-        for (guint g = 0; g < figure->guides->len; g++) {
-            const FrameGuide *guide = &g_array_index(figure->guides, FrameGuide, g);
-            frame_guide(sheet, box, guide->vertical ? figure->x : figure->y, guide);
-        }
+        frame_guides(sheet, box, figure->x, figure->y, figure->guides);
     }
 
     frame_x_ticks(sheet, box, figure->x, x_ticks);

@@ -72,12 +72,6 @@ static double write_title(const SummaryChart *chart, const PanelLine *line, cons
     return height;
 }
 
-static double widest_tick(const PlotAxis *axis, double length, bool horizontal)
-{
-    g_autoptr(GArray) ticks = axis_ticks(axis, length, horizontal);
-    return axis_widest(ticks);
-}
-
 /* A panel without values has no scale. */
 static GArray *value_ticks(const SummaryPanel *panel, double length, bool horizontal)
 {
@@ -87,12 +81,6 @@ static GArray *value_ticks(const SummaryPanel *panel, double length, bool horizo
     /* Without any tick, gnuplot would choose grid lines itself. */
     AxisTick unlabelled = { .at = panel->axis.low };
     return g_array_append_val(g_array_new(FALSE, FALSE, sizeof(AxisTick)), unlabelled);
-}
-
-static void write_guides(PlotSheet *sheet, const FrameBox *box, const PlotAxis *axis, const GArray *guides)
-{
-    for (guint i = 0; i < guides->len; i++)
-        frame_guide(sheet, box, axis, &g_array_index(guides, FrameGuide, i));
 }
 
 static bool is_on_axis(const PlotAxis *axis, double value)
@@ -181,11 +169,11 @@ static void write_curve(const SummaryChart *chart, const SummaryPanel *panel, co
         write_value(chart, panel, i, x);
         const PanelValue *value = &panel->values[i];
         if ((i == first || isnan(value[-1].mean)) && (i + 1 == end || isnan(value[1].mean)))
-            frame_error_bar(chart->sheet, box, &panel->axis, box->left + box->width * axis_share(axis, x),
+            frame_error_bar(chart->sheet, box, &panel->axis, frame_x(box, axis, x),
                             (Extent){ .least = value->low, .most = value->high }, look);
         if (panel->values[i].bound && is_on_axis(axis, x) && is_on_axis(&panel->axis, y))
-            frame_bound_on(chart->sheet, &panel->axis, box->left + box->width * axis_share(axis, x),
-                           box->top + box->height * (1 - axis_share(&panel->axis, y)), true, look);
+            frame_bound_on(chart->sheet, &panel->axis, frame_x(box, axis, x), frame_y(box, &panel->axis, y), true,
+                           look);
     }
 }
 
@@ -215,9 +203,9 @@ static double place_axis(const SummaryChart *chart, const PanelLine *line, const
     frame_axis(sheet, 'x', &drawn, x_ticks);
     frame_axis(sheet, 'y', &panel->axis, y_ticks);
     frame_x_ticks(sheet, box, axis, x_ticks);
-    write_guides(sheet, box, &panel->axis, panel->guides);
+    frame_guides(sheet, box, axis, &panel->axis, panel->guides);
     if (x == 0)
-        write_guides(sheet, box, axis, chart->x_guides);
+        frame_guides(sheet, box, axis, &panel->axis, chart->x_guides);
     if (panel->is_empty)
         frame_text(sheet, box->left + box->width / 2, box->top + box->height / 2, box->width, FRAME_CENTER, FRAME_SOFT,
                    "no value");
@@ -267,11 +255,11 @@ static double place_curves(const SummaryChart *chart, const PanelLine *line, con
                      .height = line->height };
     double overhang = 0;
     for (guint x = 0; x < chart->roles->x_keys->len; x++)
-        overhang = fmax(overhang, widest_tick(&chart->x[x], area->width, true) / 2);
+        overhang = fmax(overhang, axis_widest_tick(&chart->x[x], area->width, true) / 2);
 
     double margin = overhang, between = 2 * overhang + GAP;
     for (guint p = 0; p < chart->panel_count; p++)
-        margin = fmax(margin, widest_tick(&chart->panels[p].axis, box.height, false) + GAP / 2 + FRAME_EDGE);
+        margin = fmax(margin, axis_widest_tick(&chart->panels[p].axis, box.height, false) + GAP / 2 + FRAME_EDGE);
     box.left = area->left + margin;
     box.width = (area->width - margin - overhang + between) / axes->len - between;
 
@@ -368,7 +356,7 @@ static double place_rows(const SummaryChart *chart, const PanelLine *line, const
     frame_axis(sheet, 'x', &panel->axis, ticks);
     frame_axis(sheet, 'y', &(PlotAxis){ .high = box.height }, NULL);
     frame_x_ticks(sheet, &box, &panel->axis, ticks);
-    write_guides(sheet, &box, &panel->axis, panel->guides);
+    frame_guides(sheet, &box, &panel->axis, NULL, panel->guides);
 
     guint first_block = sheet->blocks + 1;
     for (guint i = 0; i < chart->roles->cells->len; i++) {
@@ -381,7 +369,7 @@ static double place_rows(const SummaryChart *chart, const PanelLine *line, const
         frame_block(sheet, look, false);
         write_value(chart, panel, i, box.height - middles[i]);
         if (panel->values[i].bound && is_on_axis(&panel->axis, panel->values[i].mean))
-            frame_bound_on(sheet, &panel->axis, box.left + box.width * axis_share(&panel->axis, panel->values[i].mean),
+            frame_bound_on(sheet, &panel->axis, frame_x(&box, &panel->axis, panel->values[i].mean),
                            box.top + middles[i], false, look);
     }
     frame_panel(sheet, &box, first_block, sheet->blocks);
@@ -448,7 +436,7 @@ static double left_margin(const SummaryChart *chart)
     if (chart->has_curves)
         return FRAME_EDGE;
 
-    double overhang = widest_tick(&chart->panels->axis, chart->sheet->width, true) / 2;
+    double overhang = axis_widest_tick(&chart->panels->axis, chart->sheet->width, true) / 2;
     return FRAME_EDGE + fmax(names_width(chart) + GAP, overhang);
 }
 
@@ -471,12 +459,11 @@ static guint panels_across(const SummaryChart *chart)
 
     /* A fourth panel must not double the lines of a figure that is short of height. */
     bool has_groups = chart->has_curves && chart->roles->titles->len > 1;
-    bool keeps_line = has_groups;
-    double least = keeps_line ? MIN_PANEL_WIDTH * MAX_ACROSS / (MAX_ACROSS + 1) : MIN_PANEL_WIDTH;
+    double least = has_groups ? MIN_PANEL_WIDTH * MAX_ACROSS / (MAX_ACROSS + 1) : MIN_PANEL_WIDTH;
 
     double narrowest = fmax(least, chart->has_curves ? MIN_AXIS_WIDTH * chart->roles->x_keys->len : 0);
     double fitting = fmax(floor((chart->sheet->width - left_margin(chart)) / narrowest), 1);
-    return grid_across(chart->panel_count, fmin(fitting, MAX_ACROSS + keeps_line));
+    return grid_across(chart->panel_count, fmin(fitting, MAX_ACROSS + has_groups));
 }
 
 /* Draws a line of panels from `top` downwards, and returns its height. */
