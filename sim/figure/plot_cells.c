@@ -130,8 +130,7 @@ const char *plot_value_name(const SweepKey *key, const SweepValue *value)
 
 const char *plot_cell_name(const PlotCell *cell, const char *name)
 {
-    g_autofree char *whole = g_strconcat(name, cell->set, NULL);
-    return g_intern_string(whole);
+    return intern_taken(g_strconcat(name, cell->set, NULL));
 }
 
 const char *plot_cell_metric(const PlotRoles *roles, const PlotCell *cell)
@@ -163,8 +162,17 @@ const char *plot_curve_label(const PlotRoles *roles, const PlotCell *cell)
     for (guint i = 0; is_reference && i < roles->cells->len; i++)
         is_reference = plot_cell(roles, i)->curve != cell->curve || plot_cell(roles, i)->is_reference;
 
-    g_autofree char *label = g_strconcat(name, is_reference ? " (reference)" : "", NULL);
-    return g_intern_string(label);
+    return intern_taken(g_strconcat(name, is_reference ? " (reference)" : "", NULL));
+}
+
+guint plot_curve_end(const PlotRoles *roles, guint first)
+{
+    const PlotCell *start = plot_cell(roles, first);
+    guint end = first;
+    while (end < roles->cells->len && plot_cell(roles, end)->panel == start->panel &&
+           plot_cell(roles, end)->curve == start->curve)
+        end++;
+    return end;
 }
 
 guint plot_points_shown(const PlotRoles *roles)

@@ -15,9 +15,7 @@ static void set_fault(PlotAsk *ask, const Samples *samples)
 
     g_autofree char *cause =
         exists ? unmeasured_message(samples, ask->y) : g_strdup_printf("the results have no metric '%s'%s", name, hint);
-    g_autofree char *fault = g_strconcat("--metric: ", cause, NULL);
-
-    ask->fault = g_intern_string(fault);
+    ask->fault = intern_taken(g_strconcat("--metric: ", cause, NULL));
     ask->fault_code = exists ? SIM_ERROR_RESULT : SIM_ERROR_UNKNOWN;
 }
 

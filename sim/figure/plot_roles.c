@@ -148,11 +148,12 @@ static bool is_constant(const RoleAssignment *assignment, guint key)
     return true;
 }
 
-static bool follows_zipped_keys(const RoleAssignment *assignment, guint key)
+/* True if the keys with certain roles determine the value of a key.  `roles` has a bit for each Role. */
+static bool follows_roles(const RoleAssignment *assignment, guint key, guint roles)
 {
     g_autofree bool *has_role = g_new(bool, assignment->samples->keys->len);
     for (guint k = 0; k < assignment->samples->keys->len; k++)
-        has_role[k] = assignment->of_keys[k] != ROLE_FREE;
+        has_role[k] = roles & 1U << assignment->of_keys[k];
     return sweep_follows(assignment->samples, key, has_role);
 }
 
@@ -318,7 +319,7 @@ static void assign_defaults(RoleAssignment *assignment)
             assignment->of_keys[k] = ROLE_FIXED;
         else if (!rules->all && curves_free)
             assignment->of_keys[k] = ROLE_CURVES;
-        else if (follows_zipped_keys(assignment, k))
+        else if (follows_roles(assignment, k, ~(1U << ROLE_FREE)))
             assignment->of_keys[k] = ROLE_FOLLOWS;
         else if (rules->all)
             assignment->of_keys[k] = curves_free && !has_curves(assignment) ? ROLE_CURVES : ROLE_PANELS;
@@ -405,14 +406,6 @@ static guint naming_key(const RoleAssignment *assignment, const PlotCell *cell, 
     return kind >= 0 && assignment->of_keys[kind] == ROLE_FOLLOWS ? (guint)kind : key;
 }
 
-static bool follows_role(const RoleAssignment *assignment, guint key, Role role)
-{
-    g_autofree bool *has_role = g_new(bool, assignment->samples->keys->len);
-    for (guint k = 0; k < assignment->samples->keys->len; k++)
-        has_role[k] = assignment->of_keys[k] == role;
-    return sweep_follows(assignment->samples, key, has_role);
-}
-
 /* Returns the role whose words give the values of a key.  A following kind of failure stands beside a key that names
  * curves or panels if some kinds lack that key, as in "crash, 8 nodes" and "link-cut". */
 static Role role_in_words(const RoleAssignment *assignment, guint key)
@@ -426,7 +419,7 @@ static Role role_in_words(const RoleAssignment *assignment, guint key)
 
         for (guint i = 0; i < assignment->points->len; i++)
             if (sweep_value_is_filler(samples, index_at(assignment->points, i), k))
-                return follows_role(assignment, key, role) ? role : ROLE_FOLLOWS;
+                return follows_roles(assignment, key, 1U << role) ? role : ROLE_FOLLOWS;
     }
     return assignment->of_keys[key];
 }
@@ -675,8 +668,7 @@ static void make_cells(const RoleAssignment *assignment)
                 if (plot_variant_lacks_set(assignment->samples, cell.variant, cell.set))
                     continue;
 
-                g_autofree char *label = words_of(assignment, ROLE_CURVES, &cell, true);
-                cell.label = g_intern_string(label);
+                cell.label = intern_taken(words_of(assignment, ROLE_CURVES, &cell, true));
                 cell.curve = number_of(assignment, ROLE_CURVES, curves, &cell);
                 cell.panel = number_of(assignment, ROLE_PANELS, panels, &cell);
                 add_cell(assignment, cells, cell, own_axis);
@@ -688,16 +680,13 @@ static void make_cells(const RoleAssignment *assignment)
 static void mark_references(PlotRoles *roles)
 {
     for (guint first = 0, end = 0; first < roles->cells->len; first = end) {
-        PlotCell head = *plot_cell(roles, first);
-        guint original = sweep_original(roles->samples, head.variant, head.point);
+        end = plot_curve_end(roles, first);
+        const PlotCell *head = plot_cell(roles, first);
+        guint original = sweep_original(roles->samples, head->variant, head->point);
 
         bool is_constant = true;
-        for (; end < roles->cells->len; end++) {
-            const PlotCell *cell = plot_cell(roles, end);
-            if (cell->panel != head.panel || cell->curve != head.curve)
-                break;
+        for (const PlotCell *cell = head; cell < head + (end - first); cell++)
             is_constant &= sweep_original(roles->samples, cell->variant, cell->point) == original;
-        }
 
         for (guint i = first; i < end; i++)
             g_array_index(roles->cells, PlotCell, i).is_reference = is_constant && end > first + 1;

@@ -384,7 +384,6 @@ PlotSheet *plot_sequence_of(Samples *samples, const PlotAsk *ask, guint variant,
     own.of = samples_variant(samples, variant);
     DrawnRows drawn = { .point = (int)point };
     PlotSheet *sheet = plot_caption_sheet(canvas, samples, &own, drawn, key->str, width, plan->depth);
-    g_autofree char *topic = g_strconcat("sequence chart of the messages in ", which, NULL);
-    sheet->topic = g_intern_string(topic);
+    sheet->topic = intern_taken(g_strconcat("sequence chart of the messages in ", which, NULL));
     return sheet;
 }

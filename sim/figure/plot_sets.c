@@ -30,8 +30,7 @@ const char *plot_set_of_key(const SweepKey *key)
     if (!g_str_has_prefix(key->key, "nodes.") || !g_str_equal(key->name, "members"))
         return NULL;
 
-    g_autofree char *suffix = g_strdup_printf("[%.*s]", (int)(key->name - key->key - 1), key->key);
-    return g_intern_string(suffix);
+    return intern_taken(g_strdup_printf("[%.*s]", (int)(key->name - key->key - 1), key->key));
 }
 
 bool plot_has_sets(const Samples *samples, const char *metric)

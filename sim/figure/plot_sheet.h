@@ -7,6 +7,7 @@
 #include <glib.h>
 #include <stdbool.h>
 
+#include "core/intern.h"
 #include "report/stored/sweep.h"
 
 #define PLOT_FONT 2.822         /* font size of labels in mm (8 pt) */

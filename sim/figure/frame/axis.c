@@ -71,8 +71,7 @@ static const char *noun_of_label(const char *label, const char *unit)
         if (!g_str_has_suffix(label, ending))
             continue;
 
-        g_autofree char *noun = g_strndup(label, strlen(label) - strlen(ending));
-        return g_intern_string(noun);
+        return intern_taken(g_strndup(label, strlen(label) - strlen(ending)));
     }
     return label;
 }

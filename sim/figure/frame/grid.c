@@ -103,8 +103,7 @@ static bool ends_fit(const GridLayout *layout)
 static FrameName with_arrow(const Grid *grid, FrameName name)
 {
     static const char *const arrows[] = { "\u00a0↓", "", "\u00a0↑" };
-    g_autofree char *text = g_strconcat(name.text, arrows[axis_side(grid->y, name.end) + 1], NULL);
-    name.text = g_intern_string(text);
+    name.text = intern_taken(g_strconcat(name.text, arrows[axis_side(grid->y, name.end) + 1], NULL));
     return name;
 }
 
@@ -176,11 +175,6 @@ static void divide_width(GridLayout *layout)
     }
 }
 
-static int by_place(gconstpointer a, gconstpointer b)
-{
-    return COMPARE(((const Annotation *)a)->at, ((const Annotation *)b)->at);
-}
-
 /* Returns the names of the failures and of the vertical guides, from left to right (an array of Annotation). */
 static GArray *annotations_of(const Grid *grid)
 {
@@ -196,7 +190,7 @@ static GArray *annotations_of(const Grid *grid)
             g_array_append_vals(annotations, &(Annotation){ guide_at(grid, i)->at, guide_at(grid, i)->text, FRAME_INK },
                                 1);
 
-    g_array_sort(annotations, by_place);
+    g_array_sort(annotations, compare_doubles); /* by `at`, the first member */
     return annotations;
 }
 

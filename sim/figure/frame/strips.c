@@ -2,6 +2,7 @@
 /* On wide paper, the name stands to the left of a strip, and the value to its right.  Otherwise both stand above it.
  * No text lies inside a strip, where the data could cover it.  Lengths are in mm. */
 #include "figure/frame/strips.h"
+#include "core/compare.h"
 
 #define WIDE_PAPER 130.0
 #define NAME_SHARE_MAX 0.25 /* of wide paper; longer names are wrapped */
@@ -39,13 +40,6 @@ static FrameBox line_at(const Layout *layout, double top)
 
 /* ---- the names of failures ---- */
 
-static int by_start(gconstpointer a, gconstpointer b)
-{
-    double x = ((const GridFailure *)a)->from;
-    double y = ((const GridFailure *)b)->from;
-    return (x > y) - (x < y);
-}
-
 /* The first strip also has those that all strips share. */
 static GArray *failures_of(const Strips *figure, guint strip)
 {
@@ -54,7 +48,7 @@ static GArray *failures_of(const Strips *figure, guint strip)
         if (g_array_index(figure->failures, GridFailure, i).curve == strip)
             g_array_append_val(own, g_array_index(figure->failures, GridFailure, i));
 
-    g_array_sort(own, by_start);
+    g_array_sort(own, compare_doubles); /* by `from`, the first member */
     return own;
 }
 

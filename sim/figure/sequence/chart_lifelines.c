@@ -171,15 +171,9 @@ static void look_ahead(GHashTable *candidates, const GArray *pairs, guint hub)
 
 static bool is_better(const Candidate *a, const Candidate *b)
 {
-    if (kind_count(a->kinds) != kind_count(b->kinds))
-        return kind_count(a->kinds) > kind_count(b->kinds);
-    if (a->novelty != b->novelty)
-        return a->novelty > b->novelty;
-    if (a->with_hub != b->with_hub)
-        return a->with_hub > b->with_hub;
-    if (a->with_others != b->with_others)
-        return a->with_others > b->with_others;
-    return a->node < b->node;
+    int by_repair = COMPARE(kind_count(a->kinds), kind_count(b->kinds)) ?: COMPARE(a->novelty, b->novelty);
+    int by_traffic = COMPARE(a->with_hub, b->with_hub) ?: COMPARE(a->with_others, b->with_others);
+    return (by_repair ?: by_traffic ?: COMPARE(b->node, a->node)) > 0;
 }
 
 /* Returns false if no further node has exchanged messages with the selected ones. */

@@ -140,9 +140,8 @@ static guint group_end(const PlotRoles *roles, guint first)
 /* Returns the index after the last cell of the curve that begins with cell `first`. */
 static guint curve_end(const PlotRoles *roles, guint first)
 {
-    guint end = first, limit = group_end(roles, first);
-    while (end < limit && plot_cell(roles, end)->curve == plot_cell(roles, first)->curve &&
-           plot_cell(roles, end)->x == plot_cell(roles, first)->x)
+    guint end = first, limit = plot_curve_end(roles, first);
+    while (end < limit && plot_cell(roles, end)->x == plot_cell(roles, first)->x)
         end++;
     return end;
 }

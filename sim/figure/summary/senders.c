@@ -3,16 +3,6 @@
 #include "figure/summary/chart.h"
 #include "report/stored/account.h"
 
-static guint curve_end(const PlotRoles *roles, guint first)
-{
-    const PlotCell *start = plot_cell(roles, first);
-    guint end = first;
-    while (end < roles->cells->len && plot_cell(roles, end)->panel == start->panel &&
-           plot_cell(roles, end)->curve == start->curve)
-        end++;
-    return end;
-}
-
 static GPtrArray *senders_of_curve(const PlotRoles *roles, guint first, guint end)
 {
     GPtrArray *all = g_ptr_array_new();
@@ -51,14 +41,13 @@ void roles_split_by_sender(PlotRoles *roles, PlotSheet *sheet, guint max_curves,
     g_autoptr(GArray) cells = g_array_new(FALSE, FALSE, sizeof(PlotCell));
     g_autoptr(GPtrArray) names = g_ptr_array_new_with_free_func(g_free);
     for (guint first = 0, end; first < roles->cells->len; first = end) {
-        end = curve_end(roles, first);
+        end = plot_curve_end(roles, first);
         g_autoptr(GPtrArray) senders = senders_of_curve(roles, first, end);
         for (guint s = 0; s < senders->len; s++) {
             guint curve = curve_named(names, roles->names->pdata[plot_cell(roles, first)->curve], senders->pdata[s]);
             for (guint i = first; i < end; i++) {
                 PlotCell cell = *plot_cell(roles, i);
-                g_autofree char *label = name_with_sender(cell.label, senders->pdata[s]);
-                cell.label = g_intern_string(label);
+                cell.label = intern_taken(name_with_sender(cell.label, senders->pdata[s]));
                 cell.curve = curve;
                 cell.set = account_metric("", senders->pdata[s]);
                 g_array_append_val(cells, cell);

@@ -302,8 +302,7 @@ static PlotSheet *draw(Front *front, const char *where, bool *named)
         front->has_tie ? " A lead within the intervals counts as a tie." : "", sheet->key->len ? " " : "");
     g_string_prepend(sheet->key, first);
 
-    g_autofree char *topic = g_strdup_printf("%s versus %s", front->y.noun, front->x.noun);
-    sheet->topic = g_intern_string(topic);
+    sheet->topic = intern_taken(g_strdup_printf("%s versus %s", front->y.noun, front->x.noun));
 
     bool hollow = false, bound = false;
     frame_block(sheet, FRAME_SOFT, false);

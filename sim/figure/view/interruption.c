@@ -84,8 +84,7 @@ static const char *with_bound_units(const char *name)
 {
     g_autoptr(GRegex) blank = g_regex_new("(?<=[0-9]) ", 0, 0, NULL);
     g_autofree char *valid = g_utf8_make_valid(name, -1);
-    g_autofree char *bound = g_regex_replace_literal(blank, valid, -1, 0, "\u00a0", 0, NULL);
-    return g_intern_string(bound);
+    return intern_taken(g_regex_replace_literal(blank, valid, -1, 0, "\u00a0", 0, NULL));
 }
 
 /* The cell of the table. */
@@ -99,8 +98,7 @@ static const char *value_of(const Figure *figure, const PlotCell *cell)
 
     view_mark_partial(figure->sheet, PARTIAL_STAR, samples, cell, HEADLINE_INTERRUPTION);
     g_autofree char *quantity = value_with_unit(text.value, scale);
-    g_autofree char *marked = g_strconcat(quantity, text.mark, NULL);
-    return g_intern_string(marked);
+    return intern_taken(g_strconcat(quantity, text.mark, NULL));
 }
 
 /* NaN if a user's metric has replaced the built-in one. */
@@ -116,8 +114,7 @@ static const char *final_loss_of(const Samples *samples, const PlotCell *cell)
         return "";
 
     g_autofree char *number = value_brief(loss, measure_scale(FINAL_LOSS, loss));
-    g_autofree char *text = g_strdup_printf("%s\u00a0%% still affected", number);
-    return g_intern_string(text);
+    return intern_taken(g_strdup_printf("%s\u00a0%% still affected", number));
 }
 
 static bool has_deadline(const Samples *samples, const PlotCell *cell)
@@ -140,8 +137,7 @@ static const char *limit_of(const Samples *samples, const PlotCurve *curve)
         return "";
 
     g_autofree char *time = duration_text(limit / 1e3);
-    g_autofree char *text = g_strconcat(has_late(curve) ? "late: after " : "deadline: ", time, NULL);
-    return g_intern_string(text);
+    return intern_taken(g_strconcat(has_late(curve) ? "late: after " : "deadline: ", time, NULL));
 }
 
 /* The end of a shorter stream would look like a recovery, and an empty strip like no damage. */
@@ -155,8 +151,7 @@ static const char *missing_time_of(const PlotCurves *chart, const PlotCurve *cur
         return "";
 
     g_autofree char *time = duration_text(last->x);
-    g_autofree char *text = g_strconcat("stream ends at ", time, NULL);
-    return g_intern_string(text);
+    return intern_taken(g_strconcat("stream ends at ", time, NULL));
 }
 
 /* ---- the figure ---- */

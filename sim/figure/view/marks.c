@@ -49,8 +49,7 @@ static const char *text_of(const char *name, const char *value)
     if (strstr(words, wanted)) /* as in "99 % on time" */
         return g_intern_string(name);
 
-    g_autofree char *text = g_strconcat(name, *name ? ": " : "", value, NULL);
-    return g_intern_string(text);
+    return intern_taken(g_strconcat(name, *name ? ": " : "", value, NULL));
 }
 
 /* Moves the line of a share to its misses, and names both. */
@@ -59,8 +58,7 @@ static void convert_to_misses(FrameGuide *guide)
     guide->at = 100 - guide->at;
 
     g_autofree char *missed = digits_number(guide->at);
-    g_autofree char *text = g_strdup_printf("%s (%s\u00a0%%\u00a0missed)", guide->text, missed);
-    guide->text = g_intern_string(text);
+    guide->text = intern_taken(g_strdup_printf("%s (%s\u00a0%%\u00a0missed)", guide->text, missed));
 }
 
 /* Adds a line, unless there is one with its text or at its place. */

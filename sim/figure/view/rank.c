@@ -140,8 +140,7 @@ PlotSheet *plot_rank(Samples *samples, const PlotAsk *ask)
     g_autofree char *above = explain_above_limit(&chart, sheet, &quantity, spreads);
     chart.heading = above;
     if (quantity.limit > 0 && values.most > quantity.limit * chart.y.scale.factor && !chart.y.wish.label) {
-        g_autofree char *demand = g_strconcat(chart.y.noun, " (offered load, %)", NULL);
-        chart.y.title = g_intern_string(demand);
+        chart.y.title = intern_taken(g_strconcat(chart.y.noun, " (offered load, %)", NULL));
     }
     RunCount runs = view_runs(chart.roles, NULL);
     g_string_assign(sheet->statistics, "One run.");

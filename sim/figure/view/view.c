@@ -266,13 +266,6 @@ PlotAxis view_axis(Samples *samples, const PlotAsk *ask, const PlotRoles *roles,
     return axis;
 }
 
-void view_name_denominator(PlotAxis *axis, const char *whole)
-{
-    g_autofree char *title = g_strdup_printf("%s (%% of %s)", axis->noun, whole);
-    if (!axis->wish.label)
-        axis->title = g_intern_string(title);
-}
-
 bool view_show_missed(PlotAxis *axis, const PlotRoles *roles, const GArray *shares)
 {
     if (axis->missed)

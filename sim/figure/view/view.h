@@ -35,9 +35,6 @@ void view_advise_single_range(PlotSheet *sheet);
 PlotAxis view_metric_axis(Samples *samples, const PlotAsk *ask, const char *metric, double most, const AxisWish *wish);
 PlotAxis view_axis(Samples *samples, const PlotAsk *ask, const PlotRoles *roles, double most, const AxisWish *wish);
 
-/* Adds the denominator to the title of a percentage axis, as in "delivery ratio (% of the set)". */
-void view_name_denominator(PlotAxis *axis, const char *whole);
-
 /* Like axis_show_missed(), for the metrics of the roles. */
 bool view_show_missed(PlotAxis *axis, const PlotRoles *roles, const GArray *shares);
 
