@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-#include "figure/plot_messaging.h"
+#include "figure/plot_parts.h"
 
 #include "report/stored/account.h"
 #include "report/stored/headline.h"

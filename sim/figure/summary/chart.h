@@ -45,9 +45,18 @@ void summary_chart_describe(const SummaryChart *chart);
 /* Writes the data and the layout into chart->sheet. */
 void summary_chart_place(const SummaryChart *chart);
 
-/* Removes from `metrics` (const char *) those with one value in all cells, and states this value below the figure and in
- * its caption.  The first `kept` metrics stay.  If no metric varies, all stay. */
-void summary_omit_flat(const SummaryChart *chart, GPtrArray *metrics, guint kept);
+/* The swept keys that the default summary shows, as indices; -1: none.
+ * Each value of `groups` gets a line of panels, or a group of rows. */
+typedef struct {
+    int x, curves, groups;
+} SummaryKeys;
+
+/* A key of names and one of numbers give a curve for each name.  Without variants, so do a few values of a second key
+ * of numbers.  Otherwise only the first key varies.  The paths that `plot` pipes depend on this choice. */
+SummaryKeys summary_first_keys(const Samples *samples);
+
+/* If `keys` has one key, and its `roles` hold another at one value, adds that key and returns true. */
+bool summary_add_held_key(SummaryKeys *keys, const PlotRoles *roles, bool is_narrow);
 
 /* If some cell has several senders, gives each sender its own curve or row.  If that would exceed one of the limits, the
  * sheet only gets a remark. */

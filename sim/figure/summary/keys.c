@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-#include "figure/summary/keys.h"
+/* Chooses the swept keys that the default summary shows. */
+#include "figure/summary/chart.h"
 
 #include "report/stored/sweep_scope.h"
 
