@@ -3,7 +3,6 @@
 
 #include <string.h>
 
-#include "experiment/database/in_memory.h"
 #include "experiment/database/old_defaults.h"
 #include "experiment/database/schema.h"
 #include "experiment/database/upgrade.h"

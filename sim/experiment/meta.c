@@ -19,7 +19,6 @@
  * - tune: six lines with the cost, the benefit, the goal and its upper end, and the winner's cost and name. */
 #include "experiment/meta.h"
 
-#include "experiment/database/in_memory.h"
 #include "experiment/database/old_defaults.h"
 #include "experiment/database/paths.h"
 #include "experiment/database/upgrade.h"

@@ -171,11 +171,6 @@ bool rows_forget(Rows *rows, uint64_t id, GError **error)
     return (forget(rows, (int64_t)id) && sql_execute(rows->forget_run)) || database_fail(rows->db, rows->path, error);
 }
 
-static double number_or_nan(sqlite3_stmt *row, int column)
-{
-    return sqlite3_column_type(row, column) == SQLITE_NULL ? NAN : sqlite3_column_double(row, column);
-}
-
 RunResult *rows_read_metrics(sqlite3 *db, uint64_t id)
 {
     g_autoptr(sqlite3_stmt) row =
@@ -185,7 +180,7 @@ RunResult *rows_read_metrics(sqlite3 *db, uint64_t id)
     RunResult *result = result_new();
     while (sql_next(row)) {
         const char *name = result_text(result, (const char *)sqlite3_column_text(row, 0));
-        MetricRow metric = { name, number_or_nan(row, 1), NAN, number_or_nan(row, 2) };
+        MetricRow metric = { name, query_number(row, 1), NAN, query_number(row, 2) };
         g_array_append_val(result->metrics, metric);
     }
     return result;

@@ -5,7 +5,6 @@
 
 #include "core/error.h"
 #include "core/exhausted.h"
-#include "experiment/database/in_memory.h"
 #include "experiment/database/schema.h"
 #include "experiment/version.h"
 #include "experiment/workers/wire.h"

@@ -4,7 +4,6 @@
 #include <string.h>
 
 #include "core/exhausted.h"
-#include "experiment/database/in_memory.h"
 #include "experiment/database/schema.h"
 #include "experiment/database/upgrade.h"
 

@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "experiment/database/sql.h"
 
+#include <math.h>
+
 #include "experiment/database/database.h"
-#include "experiment/database/in_memory.h"
 
 typedef struct {
     DatabaseFault fault; /* owns its reason; the code SQLITE_OK means that there is no failure */
@@ -64,6 +65,12 @@ const char *query_text(sqlite3_stmt *row, int column)
 {
     const char *text = (const char *)sqlite3_column_text(row, column);
     return text ? text : "";
+}
+
+double query_number(sqlite3_stmt *row, int column)
+{
+    int type = sqlite3_column_type(row, column);
+    return type == SQLITE_FLOAT || type == SQLITE_INTEGER ? sqlite3_column_double(row, column) : NAN;
 }
 
 bool sql_execute(sqlite3_stmt *statement)

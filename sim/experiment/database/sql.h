@@ -17,6 +17,9 @@
 G_DEFINE_AUTOPTR_CLEANUP_FUNC(sqlite3, sqlite3_close)
 G_DEFINE_AUTOPTR_CLEANUP_FUNC(sqlite3_stmt, sqlite3_finalize)
 
+/* The path with which SQLite opens a database that has no file. */
+#define IN_MEMORY ":memory:"
+
 /* Returns NULL after a failure.  The functions below, and those of SQLite that bind values, accept NULL. */
 sqlite3_stmt *sql_prepare(sqlite3 *db, const char *sql);
 
@@ -28,6 +31,9 @@ bool sql_next(sqlite3_stmt *row);
 
 /* The text of a column, valid until the next row; "" if it is NULL. */
 const char *query_text(sqlite3_stmt *row, int column);
+
+/* The number in a column; NaN if it holds anything else. */
+double query_number(sqlite3_stmt *row, int column);
 
 /* Runs a statement that returns no rows, and resets it for its next use. */
 bool sql_execute(sqlite3_stmt *statement);

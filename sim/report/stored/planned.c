@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "report/stored/planned.h"
 
-#include "experiment/database/in_memory.h"
 #include "experiment/database/schema.h"
 #include "experiment/meta.h"
 #include "scenario/layers.h"
