@@ -5,7 +5,6 @@
 #include "cli/question.h"
 #include "report/stored/headline.h"
 #include "report/judge/causes.h"
-#include "report/judge/expectation.h"
 #include "report/export.h"
 #include "report/stored/absence.h"
 #include "analysis/tune/tuning.h"

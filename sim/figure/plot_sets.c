@@ -7,7 +7,6 @@
 #include "report/stored/settings.h"
 #include "report/stored/worst_parts.h"
 #include "scenario/quantity.h"
-#include "scenario/sets/sets.h"
 
 #define SET "[nodes."
 
