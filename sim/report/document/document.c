@@ -158,7 +158,7 @@ void document_code(Document *document, const char *lines)
 void document_table(Document *document, const char *title, Table *table)
 {
     Block *block = add_block(document, BLOCK_TABLE, title ? title : "");
-    table_tell_notes_apart(table);
+    notices_tell_apart(table_notes(table));
     block->table = table;
     block->labels = g_ptr_array_new_with_free_func(g_free);
 }
@@ -236,6 +236,21 @@ void document_fold_into_table(Document *document)
     table->caption = g_string_free(caption, !caption->len);
 }
 
+/* Removes the unmarked notes whose text is in the set, and adds the texts of the others to it. */
+static void drop_seen_notes(GPtrArray *notes, GHashTable *seen)
+{
+    for (guint i = 0; i < notes->len;) {
+        const ResultNotice *note = notes->pdata[i];
+        if (!*note->mark && g_hash_table_contains(seen, note->text)) {
+            g_ptr_array_remove_index(notes, i);
+            continue;
+        }
+
+        g_hash_table_add(seen, note->text);
+        i++;
+    }
+}
+
 void document_drop_repeated_notes(Document *document)
 {
     for (guint s = 0; s < document->sections->len; s++) {
@@ -244,7 +259,7 @@ void document_drop_repeated_notes(Document *document)
         for (guint i = 0; i < section->blocks->len; i++) {
             const Block *block = section->blocks->pdata[i];
             if (block->kind == BLOCK_TABLE)
-                table_drop_seen_notes(block->table, seen);
+                drop_seen_notes(table_notes(block->table), seen);
         }
     }
 }

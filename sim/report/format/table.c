@@ -145,27 +145,7 @@ void table_add_notes(Table *table, const GPtrArray *notices)
     notices_merge(table->notes, notices);
 }
 
-void table_tell_notes_apart(Table *table)
-{
-    notices_tell_apart(table->notes);
-}
-
-void table_drop_seen_notes(Table *table, GHashTable *seen)
-{
-    GPtrArray *notes = table->notes;
-    for (guint i = 0; i < notes->len;) {
-        const ResultNotice *note = notes->pdata[i];
-        if (!*note->mark && g_hash_table_contains(seen, note->text)) {
-            g_ptr_array_remove_index(notes, i);
-            continue;
-        }
-
-        g_hash_table_add(seen, note->text);
-        i++;
-    }
-}
-
-const GPtrArray *table_notes(const Table *table)
+GPtrArray *table_notes(const Table *table)
 {
     return table->notes;
 }

@@ -60,14 +60,8 @@ ResultNotice *table_note(Table *table, const char *mark, const char *format, ...
 /* The same for each ResultNotice * of an array. */
 void table_add_notes(Table *table, const GPtrArray *notices);
 
-/* Removes the unmarked notes whose text is in the set, and adds the texts of the others to it. */
-void table_drop_seen_notes(Table *table, GHashTable *seen);
-
 /* Returns the notes (ResultNotice *), which the writers of a document print. */
-const GPtrArray *table_notes(const Table *table);
-
-/* Applies notices_tell_apart(); call it once, after the last note. */
-void table_tell_notes_apart(Table *table);
+GPtrArray *table_notes(const Table *table);
 
 /* Append a pipe table, or the elements <thead> and <tbody>. */
 void table_write_markdown(const Table *table, GString *out);

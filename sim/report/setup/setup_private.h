@@ -6,7 +6,6 @@
 #include "report/stored/settings.h"
 #include "report/format/range.h"
 #include "report/setup/setup.h"
-#include "report/setup/setup_words.h"
 #include "report/format/value.h"
 #include "report/stored/ignored_keys.h"
 #include "report/stored/row_pair.h"
@@ -39,6 +38,23 @@ typedef struct {
     const char *base; /* if it varies: the one value of the rows whose variants and cases do not set it, or NULL */
     Range percent;    /* of the values that are numbers */
 } KeyValues;
+
+/* ---- setup_words.c; free the texts ---- */
+
+/* Returns the description of a key of a section of `settings`; NULL if it is unknown.  The keys of a plug-in count only
+ * with `of_plugins`, because it need not be loaded when the results are read. */
+const Param *setting_param(const Ini *settings, const Section *section, const char *key, bool of_plugins);
+
+/* A help text says what a key does, and then has a clause "VALUE: …" for each special value.  These two return the
+ * parts, or NULL if the help lacks them. */
+char *key_meaning(const Param *param);
+char *value_meaning(const Param *param, const char *value);
+
+/* Writes "uniform(1ms, 9ms)" as "1-9 ms".  Returns NULL if `written` is NULL. */
+char *value_words(const char *written);
+
+/* Returns, for example, "bytes added to each message: 40 B".  `value` is printed as it is. */
+char *setting_words(const Ini *settings, const Section *section, const char *key, const char *value);
 
 /* ---- setup_phrase.c ---- */
 
@@ -202,11 +218,6 @@ G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(VariantLines, variant_lines_clear)
 
 /* True if a phrase is from KEY_CONTRASTS, and describes a key that the variant has written. */
 bool contrast_is_written(const Ini *settings, const Phrase *phrase);
-
-/* ---- caption_limits.c ---- */
-
-/* Appends the bandwidths, service times and heartbeats that the scenario has written. */
-void caption_add_limits(Description *setup);
 
 /* ---- unchanged.c ---- */
 

@@ -1,13 +1,12 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-#include "report/setup/setup_words.h"
-
+/* Turns the keys and values of a scenario into plain words. */
 #include <string.h>
 
 #include "core/phrase.h"
 #include "protocol/gossipsub/extension.h"
 #include "registry.h"
 #include "registry/plugins.h"
-#include "report/stored/settings.h"
+#include "report/setup/setup_private.h"
 #include "report/stored/sweep_title.h"
 #include "report/exposure/written.h"
 

@@ -75,14 +75,3 @@ char *differences_equal_words(const Samples *samples, const ComparedQuantity *qu
                                interval);
     return g_string_free(words, FALSE);
 }
-
-void differences_explain_rows(const Samples *samples, Table *table)
-{
-    guint marks = 0;
-    FOR_ROWS (row, samples)
-        marks |= marks_of_row(samples, row.variant, row.point);
-
-    g_autoptr(GPtrArray) notes = notices_new();
-    marks_explain(samples, marks, notes);
-    table_add_notes(table, notes);
-}

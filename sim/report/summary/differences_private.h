@@ -83,9 +83,6 @@ bool differences_are_absent(const DifferenceTable *content, const ComparedQuanti
 /* Returns "no difference in …", with that value, and with its interval if more runs may differ.  Free the text. */
 char *differences_equal_words(const Samples *samples, const ComparedQuantity *quantity);
 
-/* Adds the notes on the marks of all rows. */
-void differences_explain_rows(const Samples *samples, Table *table);
-
 /* ---- differences_notes.c ---- */
 
 /* Adds the notes on the marks, words and verdicts of a table. */
