@@ -20,25 +20,17 @@ static void count_float(MarkupWriter *writer, const char *flush)
 
 /* ---- labels ---- */
 
-static void write_label(MarkupWriter *writer, char *label)
-{
-    g_string_append_printf(writer->out, "%s\n", label);
-    g_free(label);
-}
-
-static void write_named_label(MarkupWriter *writer, FloatKind kind, const char *name)
+static void write_label(MarkupWriter *writer, FloatKind kind, const char *name)
 {
     const char *stem = writer->frame.stem;
-    if (kind == FLOAT_FIGURE)
-        write_label(writer, latex_figure_labels(stem, name));
-    else
-        write_label(writer, *name ? latex_named_table_label(stem, name) : latex_table_label(stem, 0));
+    g_autofree char *label = kind == FLOAT_FIGURE ? latex_figure_labels(stem, name) : latex_table_label(stem, name);
+    g_string_append_printf(writer->out, "%s\n", label);
 }
 
 static void write_waiting_labels(MarkupWriter *writer, FloatKind kind)
 {
     for (guint i = 0; i < writer->waiting[kind]->len; i++)
-        write_named_label(writer, kind, writer->waiting[kind]->pdata[i]);
+        write_label(writer, kind, writer->waiting[kind]->pdata[i]);
     g_ptr_array_set_size(writer->waiting[kind], 0);
 }
 
@@ -62,18 +54,18 @@ typedef struct {
 
 static void write_caption(MarkupWriter *writer, const Block *block)
 {
-    const char *stem = writer->frame.stem;
     g_autofree char *whole = block_whole_text(block);
-
     g_string_append(writer->out, "\\caption");
     if (block->caption)
         markup_put(writer, "[{", block->text, "}]");
     markup_put(writer, "{", whole, "}");
 
-    if (writer->frame.form == FORM_REPORT)
-        write_label(writer, latex_table_label(stem, ++writer->written[FLOAT_TABLE]));
+    if (writer->frame.form == FORM_REPORT) {
+        g_autofree char *number = g_strdup_printf("%u", ++writer->written[FLOAT_TABLE]);
+        write_label(writer, FLOAT_TABLE, number);
+    }
     for (guint i = 0; i < block->labels->len; i++)
-        write_named_label(writer, FLOAT_TABLE, block->labels->pdata[i]);
+        write_label(writer, FLOAT_TABLE, block->labels->pdata[i]);
     write_waiting_labels(writer, FLOAT_TABLE);
 }
 
@@ -84,7 +76,7 @@ static void write_continued_caption(MarkupWriter *writer, const TablePage *page)
 
     g_autofree char *name = g_strdup_printf("%u-%u", writer->written[FLOAT_TABLE], page->number);
     if (writer->frame.form == FORM_REPORT)
-        write_label(writer, latex_named_table_label(writer->frame.stem, name));
+        write_label(writer, FLOAT_TABLE, name);
 }
 
 static void write_cells_and_notes(MarkupWriter *writer, const TablePage *page)
@@ -245,7 +237,7 @@ static void write_image_and_caption(MarkupWriter *writer, const Block *block)
     g_autofree char *whole = table_markup(block->text, TABLE_LATEX);
     g_autofree char *caption = latex_figure_caption(block->text, whole);
     g_string_append(writer->out, caption);
-    write_named_label(writer, FLOAT_FIGURE, block->name);
+    write_label(writer, FLOAT_FIGURE, block->name);
     write_waiting_labels(writer, FLOAT_FIGURE);
     writer->written[FLOAT_FIGURE]++;
 }

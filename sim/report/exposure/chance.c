@@ -124,11 +124,10 @@ static bool is_tight_limit(const Param *param, const char *text)
 /* What the defaults do is judged with the kind of the section. */
 unsigned chance_of_keys(const RunSet *runs, const Section *section)
 {
-    Vocabulary words = section_vocabulary(section);
     unsigned chance = CHANCE_NONE;
     for (guint i = 0; i < section->entries->len; i++) {
         const Entry *entry = &g_array_index(section->entries, Entry, i);
-        const Param *param = vocabulary_find(&words, entry->key);
+        const Param *param = section_param(section, entry->key);
         if (!param || value_is_default(param, entry->value))
             continue;
         if (limit_is_far(runs, section, param, entry->value)) {
@@ -291,10 +290,9 @@ static bool is_used(const Ini *setting, const Section *set)
 
 static bool has_own_keys(const RunSet *runs, const Section *set)
 {
-    Vocabulary words = section_vocabulary(set);
     for (guint i = 0; i < set->entries->len; i++) {
         const Entry *entry = &g_array_index(set->entries, Entry, i);
-        const Param *param = vocabulary_find(&words, entry->key);
+        const Param *param = section_param(set, entry->key);
         if (!param || (!params_find(nodes_params, entry->key) && !limit_is_far(runs, set, param, entry->value)))
             return true;
     }
@@ -328,7 +326,7 @@ static bool has_several_parents(const Ini *setting)
 
 bool has_extra_links(const Section *overlay)
 {
-    return written_number(overlay, EXTRA_LINKS_KEY) > 0;
+    return value_constant(written_value(overlay, EXTRA_LINKS_KEY)) > 0;
 }
 
 static bool has_added_links(const Ini *setting)
@@ -424,10 +422,9 @@ bool has_random_ties(const Ini *setting)
 bool has_queues(const RunSet *runs, const Section *section)
 {
     static const char *const processor_keys[] = { "processing", "send-processing", NULL };
-    Vocabulary words = section_vocabulary(section);
     for (guint i = 0; i < section->entries->len; i++) {
         const Entry *entry = &g_array_index(section->entries, Entry, i);
-        const Param *param = vocabulary_find(&words, entry->key);
+        const Param *param = section_param(section, entry->key);
         bool takes_time = param && (param->type == PARAM_BANDWIDTH_LAW || g_strv_contains(processor_keys, param->name));
         if (takes_time && !value_is_default(param, entry->value) && !limit_is_far(runs, section, param, entry->value))
             return true;

@@ -146,9 +146,8 @@ static Risks risks_of_runs(const RunSet *runs, const GArray *rows, unsigned chan
 /* True if the section gives one of these keys another value than its default. */
 static bool changes_any(const Section *section, const char *const *keys)
 {
-    Vocabulary words = section_vocabulary(section);
     for (const char *const *key = keys; *key; key++) {
-        const Param *param = vocabulary_find(&words, *key);
+        const Param *param = section_param(section, *key);
         if (param && written_value(section, *key) && !value_is_default(param, written_value(section, *key)))
             return true;
     }

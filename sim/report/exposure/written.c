@@ -1,10 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "report/exposure/written.h"
 
-#include <math.h>
-
 #include "registry.h"
-#include "scenario/look.h"
 
 const Variant *kind_named(const char *section, const char *name)
 {
@@ -25,14 +22,6 @@ const char *written_or_default(const Section *section, const char *key)
 
     const Param *param = section_param(section, key);
     return param && param->fallback ? param->fallback : "";
-}
-
-double written_number(const Section *section, const char *key)
-{
-    const char *text = written_value(section, key);
-    double number;
-    Unit unit;
-    return text && look_value(text, &number, &unit) ? number : NAN;
 }
 
 guint written_count_role(const Ini *settings, MessagingRole role)

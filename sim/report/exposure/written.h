@@ -14,8 +14,5 @@ const Variant *written_kind(const Section *section);
 /* Returns the written value, or else the default; "" if there is neither. */
 const char *written_or_default(const Section *section, const char *key);
 
-/* Returns the value as a number; NaN if it is not written, or is no number. */
-double written_number(const Section *section, const char *key);
-
 /* Returns the number of sections that have this role. */
 guint written_count_role(const Ini *settings, MessagingRole role);

@@ -59,7 +59,7 @@ static const Spelling in_math[] = {
     { U'µ', "\\mu" },         { U'·', "\\cdot" },      { U'•', "\\bullet" },
     { U'∞', "\\infty" },      { U'✓', "\\surd" },      { U'✗', "\\times" },
     { U'«', "\\ll" },         { U'»', "\\gg" },        { U'÷', "\\div" },
-    { U'√', "\\surd" },       { U'†', "\\dagger" },    { U'↑', "\\uparrow" },
+    { U'√', "\\surd" },       { U'†', "\\dagger" },
 };
 
 /* From α and from Α, in the order of Unicode. */
@@ -227,17 +227,12 @@ char *latex_figure_labels(const char *stem, const char *name)
     return g_strconcat(first, "\n", second, NULL);
 }
 
-char *latex_table_label(const char *stem, guint number)
+char *latex_table_label(const char *stem, const char *name)
 {
-    g_autofree char *study = safe_in_label(stem);
-    g_autofree char *label = number ? g_strdup_printf("tab:%s-%u", study, number) : g_strconcat("tab:", study, NULL);
+    g_autofree char *both = g_strconcat(stem, *name ? "-" : "", name, NULL);
+    g_autofree char *safe = safe_in_label(both);
+    g_autofree char *label = g_strconcat("tab:", safe, NULL);
     return label_once(label);
-}
-
-char *latex_named_table_label(const char *stem, const char *name)
-{
-    g_autofree char *both = g_strconcat(stem, "-", name, NULL);
-    return latex_table_label(both, 0);
 }
 
 /* True if `stop` points to the full stop of an abbreviation that rarely ends a sentence. */

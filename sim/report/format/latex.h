@@ -26,10 +26,7 @@ char *latex_pair_quotes(const char *text);
  * sentence of the plain `text`.  Free it. */
 char *latex_figure_caption(const char *text, const char *whole);
 
-/* Returns the commands for the labels fig:STEM-NAME and fig:NAME, or for tab:STEM-NUMBER (0: tab:STEM).  Of several
+/* Returns the commands for the labels fig:STEM-NAME and fig:NAME, or for tab:STEM-NAME ("": tab:STEM).  Of several
  * studies in one document, the first gets a label that they share.  `name` must be safe in LaTeX.  Free the text. */
 char *latex_figure_labels(const char *stem, const char *name);
-char *latex_table_label(const char *stem, guint number);
-
-/* The same with a name in place of the number. */
-char *latex_named_table_label(const char *stem, const char *name);
+char *latex_table_label(const char *stem, const char *name);

@@ -11,6 +11,7 @@
 
 #include <math.h>
 
+#include "core/compare.h"
 #include "report/format/value.h"
 #include "report/judge/comparison.h"
 #include "report/judge/flaw.h"
@@ -143,19 +144,13 @@ static void find_leads(GArray *pairs, guint first, guint last, double level)
 
 /* A share in which one row is ahead of the other. */
 typedef struct {
-    SimTime time;
-    double size; /* above 0 if the row is ahead of its baseline */
+    SimTime time; /* first, for compare_u64() */
+    double size;  /* above 0 if the row is ahead of its baseline */
 } Lead;
 
 static Winner leader(Lead lead)
 {
     return lead.size > 0 ? WINNER_OTHER : WINNER_BASE;
-}
-
-static int by_time(gconstpointer a, gconstpointer b)
-{
-    const Lead *x = a, *y = b;
-    return (x->time > y->time) - (x->time < y->time);
 }
 
 static bool has_lower_bound(const InTime *in_time, RowPair rows, Winner winner)
@@ -201,7 +196,7 @@ static void add_column_leads(GArray *leads, const GArray *columns)
         if (fabs(lead.size) >= NOTABLE_LEAD && finding_is_significant(&column->finding))
             g_array_append_val(leads, lead);
     }
-    g_array_sort(leads, by_time);
+    g_array_sort(leads, compare_u64);
 
     bool has_notable = false;
     for (guint i = 0; i < leads->len; i++)

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "core/declared.h"
+#include "report/exposure/drawn_values.h"
 #include "report/judge/result_warnings.h"
 #include "report/judge/store_limit.h"
 #include "report/setup/setup_private.h"
@@ -21,7 +22,8 @@ static bool is_out_of_reach(const Samples *samples, const RowId *row, const Sect
     const double safety_factor = 10;
     Estimate planned = samples_named(samples, row->variant, row->point, account_metric(ACCOUNT_PLANNED, sender->name));
     double unwanted = account_count(samples, row->variant, row->point, ACCOUNT_UNWANTED, sender->name);
-    return planned.count && planned.most > 0 && safety_factor * (planned.most + unwanted) < written_number(sender, key);
+    double limit = value_constant(written_value(sender, key));
+    return planned.count && planned.most > 0 && safety_factor * (planned.most + unwanted) < limit;
 }
 
 /* All rows count, so that variants with the same limit keep the same words. */

@@ -145,14 +145,9 @@ const char *account_shared_item(const Samples *samples, const char *sender)
     return item_in(settings_shared(samples, NULL), sender);
 }
 
-const char *account_common_item(const Samples *samples)
-{
-    return account_shared_item(samples, NULL);
-}
-
 const char *account_words(const Samples *samples, const char *declared)
 {
-    const char *item = declared ? account_common_item(samples) : NULL;
+    const char *item = declared ? account_shared_item(samples, NULL) : NULL;
     if (!item)
         return g_intern_string(declared);
 

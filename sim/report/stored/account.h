@@ -33,9 +33,8 @@ const char *account_pooling(const Samples *samples);
 /* Returns what a sender plans, in the singular: "call", "message", or "item" if sections of both kinds have its name. */
 const char *account_item(const Samples *samples, guint variant, guint point, const char *sender);
 
-/* The same for all senders of all rows.  Returns NULL if they plan different things. */
-const char *account_common_item(const Samples *samples);
-const char *account_shared_item(const Samples *samples, const char *sender); /* for one sender; NULL: for all */
+/* The same for all rows, and for all senders if `sender` is NULL.  Returns NULL if they plan different things. */
+const char *account_shared_item(const Samples *samples, const char *sender);
 
 /* The declared label or help of a metric, quantity or series says "call or message", or "calls or messages", where it
  * means what a sender plans.  Returns it with the common item in that place, if there is one.  The text is interned, or

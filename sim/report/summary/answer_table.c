@@ -21,7 +21,7 @@ static void add_once(GPtrArray *metrics, const char *metric)
 static void add_with_late(GPtrArray *metrics, const Samples *samples, const char *metric)
 {
     add_once(metrics, metric);
-    if (g_str_equal(metric, "delivery_ratio") && summary_shows_late(samples))
+    if (g_str_equal(metric, "delivery_ratio") && account_occurs(samples, LATE_RATIO))
         add_once(metrics, LATE_RATIO);
 }
 
@@ -37,11 +37,6 @@ static void add_headline(GPtrArray *metrics, const Samples *samples, bool by_sen
     for (guint i = 0; i < senders->len; i++)
         for (const char *const *share = work_metrics(samples); measure_is_share(*share); share++)
             add_once(metrics, account_metric(*share, by_sender ? senders->pdata[i] : NULL));
-}
-
-bool summary_shows_late(const Samples *samples)
-{
-    return measure_is_built_in(LATE_RATIO) && samples_range(samples, LATE_RATIO).max > 0;
 }
 
 GPtrArray *summary_answer_metrics(const Samples *samples, bool by_sender)

@@ -116,7 +116,7 @@ static void divide_by_sender(Draft *draft)
 static void add_plan(const Draft *draft)
 {
     const Samples *samples = draft->view.samples;
-    const char *common = account_common_item(samples);
+    const char *common = account_shared_item(samples, NULL);
     g_autofree char *heading = common ? g_strdup_printf("%ss in the workload", common) : g_strdup("workload");
     SummaryColumn *column = column_with_heading(heading);
     column->is_text = !common;

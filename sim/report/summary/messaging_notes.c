@@ -87,7 +87,7 @@ static bool is_held_up(const Samples *samples)
 
 static void explain_holdup(const Samples *samples, GPtrArray *footnotes)
 {
-    const char *common = account_common_item(samples);
+    const char *common = account_shared_item(samples, NULL);
     const char *item = common ? common : "call or message";
     notices_add(footnotes, NOTICE_FOOTNOTE,
                 "A sender waits for each %s to end, so a slow one postpones the next. This lowers the number per "

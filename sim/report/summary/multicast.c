@@ -5,6 +5,7 @@
 #include "core/metric_text.h"
 #include "report/judge/interruption.h"
 #include "report/judge/survivor_bias.h"
+#include "report/stored/account.h"
 #include "report/stored/headline.h"
 #include "report/stored/latencies.h"
 #include "report/stored/settings.h"
@@ -36,7 +37,7 @@ static void add_headline(TableBuilder *builder)
         g_ptr_array_add(builder->columns, counts);
     if (has_window)
         builder_add_named(builder, "delivery_ratio", NULL, "whole stream (%)");
-    if (summary_shows_late(samples))
+    if (account_occurs(samples, LATE_RATIO))
         builder_add(builder, LATE_RATIO, 0);
     if (headline_needs_end(samples))
         builder_add_named(builder, HEADLINE_END, NULL, "at the end (%)");

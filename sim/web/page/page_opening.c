@@ -22,7 +22,7 @@ static const char *subject_of(const Samples *samples)
         return "Multicast";
     if (!work_is_measured(samples))
         return "Simulation";
-    return g_strcmp0(account_common_item(samples), "call") == 0 ? "Remote calls" : "Messaging";
+    return g_strcmp0(account_shared_item(samples, NULL), "call") == 0 ? "Remote calls" : "Messaging";
 }
 
 char *page_title(const Samples *samples)
