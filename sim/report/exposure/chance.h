@@ -81,8 +81,3 @@ static inline bool is_section(const Section *section, const char *kind)
 {
     return g_str_equal(section->kind, kind);
 }
-
-static inline bool has_value(const Section *section, const char *key, const char *value)
-{
-    return g_ascii_strcasecmp(written_or_default(section, key), value) == 0;
-}

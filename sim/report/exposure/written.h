@@ -14,5 +14,10 @@ const Variant *written_kind(const Section *section);
 /* Returns the written value, or else the default; "" if there is neither. */
 const char *written_or_default(const Section *section, const char *key);
 
+static inline bool has_value(const Section *section, const char *key, const char *value)
+{
+    return g_ascii_strcasecmp(written_or_default(section, key), value) == 0;
+}
+
 /* Returns the number of sections that have this role. */
 guint written_count_role(const Ini *settings, MessagingRole role);

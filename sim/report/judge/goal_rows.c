@@ -4,6 +4,7 @@
 #include <math.h>
 
 #include "experiment/database/inventory.h"
+#include "report/judge/goal_parts.h"
 #include "report/judge/survivor_bias.h"
 #include "report/judge/proof.h"
 #include "report/stored/absence.h"
@@ -24,20 +25,20 @@ bool goals_form_table(const Samples *samples)
 
 bool expectation_is_goal(const Expect *expect, const Samples *samples)
 {
-    if (expect->of || expect->against || (expect->where && !goals_form_table(samples)))
+    if (expect->of || (expect->where && !goals_form_table(samples)))
         return false;
-
-    if (measure_better(expect->metric) == BETTER_HIGHER)
-        return expect->op == EXPECT_GE || expect->op == EXPECT_GT;
-    return measure_better(expect->metric) == BETTER_LOWER && (expect->op == EXPECT_LE || expect->op == EXPECT_LT);
+    return goal_is_limit(expect) && expect->op != EXPECT_WITHIN;
 }
 
-static GPtrArray *goals_of(const Plan *plan, const Samples *samples)
+/* Returns the Verdict * of each goal. */
+static GPtrArray *goals_of(GArray *verdicts, const Samples *samples)
 {
     GPtrArray *goals = g_ptr_array_new();
-    for (guint i = 0; i < plan->expects->len; i++)
-        if (expectation_is_goal(plan->expects->pdata[i], samples))
-            g_ptr_array_add(goals, plan->expects->pdata[i]);
+    for (guint i = 0; i < verdicts->len; i++) {
+        Verdict *verdict = &g_array_index(verdicts, Verdict, i);
+        if (expectation_is_goal(verdict->expect, samples))
+            g_ptr_array_add(goals, verdict);
+    }
     return goals;
 }
 
@@ -116,23 +117,23 @@ static uint32_t planned_point(const Plan *plan, const Samples *samples, guint po
     return found;
 }
 
-/* `cells` has those of each goal, or NULL. */
-static GoalRow judge_row(const Plan *plan, const GPtrArray *goals, const Samples *samples, RowId row,
-                         GoalCell *const *cells)
+static GoalRow judge_row(const Plan *plan, const GPtrArray *goals, const Samples *samples, RowId row)
 {
-    uint32_t point = *cells ? planned_point(plan, samples, row.point) : 0; /* only a table has goals with `where` */
+    bool is_table = ((const Verdict *)goals->pdata[0])->cells != NULL;
+    uint32_t point = is_table ? planned_point(plan, samples, row.point) : 0; /* only a table has goals with `where` */
     GoalRow all = { OUTCOME_MET, .is_proven = true };
     bool omits_publications = false;
     for (guint i = 0; i < goals->len; i++) {
-        const Expect *goal = goals->pdata[i];
+        const Verdict *verdict = goals->pdata[i];
+        const Expect *goal = verdict->expect;
         if (goal->where && (point == plan->point_count || !expectation_applies(goal, plan, 0, point)))
             continue;
 
         GoalRow own = judge_goal(goal, i, samples, row);
         all = combine(all, own);
         omits_publications |= goal_omits_publications(goal, samples, row);
-        if (cells[i])
-            cell_add(&cells[i][row.variant], goal, expectation_in_row(goal, samples, row), &own);
+        if (is_table)
+            cell_add(&verdict->cells[row.variant], goal, expectation_in_row(goal, samples, row), &own);
     }
 
     all.omits_publications = omits_publications && !is_miss(&all);
@@ -145,16 +146,14 @@ void goal_rows_judge(const Plan *plan, Samples *samples, GArray *verdicts)
     g_clear_pointer(&samples->goal_metrics, g_free);
 
     /* A search has left rows without runs, and has its own verdicts. */
-    g_autoptr(GPtrArray) goals = goals_of(plan, samples);
+    g_autoptr(GPtrArray) goals = goals_of(verdicts, samples);
     if (!goals->len || inventory_is_of_search(samples->db))
         return;
 
-    g_autofree GoalCell **cells = g_new0(GoalCell *, goals->len);
     samples->goal_metrics = g_new0(const char *, goals->len + 1);
-    for (guint i = 0, goal = 0; goal < goals->len; i++) {
-        Verdict *verdict = &g_array_index(verdicts, Verdict, i);
-        if (verdict->expect != goals->pdata[goal])
-            continue;
+    for (guint i = 0; i < goals->len; i++) {
+        Verdict *verdict = goals->pdata[i];
+        samples->goal_metrics[i] = g_intern_string(verdict->expect->metric);
 
         /* A cell keeps this if the results lack its case. */
         verdict->cells = goals_form_table(samples) ? g_new0(GoalCell, samples->variants->len) : NULL;
@@ -162,11 +161,9 @@ void goal_rows_judge(const Plan *plan, Samples *samples, GArray *verdicts)
             verdict->cells[v] =
                 (GoalCell){ GOAL_MISSED,
                             .worst = { .row = { v, 0 }, .metric = verdict->expect->metric, .observed.value = NAN } };
-        cells[goal] = verdict->cells;
-        samples->goal_metrics[goal++] = g_intern_string(verdict->expect->metric);
     }
 
     samples->goal_rows = g_new(GoalRow, row_count(samples));
     FOR_ROWS (row, samples)
-        samples->goal_rows[row_index(samples, row)] = judge_row(plan, goals, samples, row, cells);
+        samples->goal_rows[row_index(samples, row)] = judge_row(plan, goals, samples, row);
 }

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The footnotes of the tables of a messaging scenario. */
 #include "core/units.h"
+#include "report/exposure/written.h"
 #include "report/judge/advised_keys.h"
 #include "report/judge/survivor_bias.h"
 #include "report/stored/account.h"
@@ -9,11 +10,6 @@
 #include "report/stored/work.h"
 #include "report/summary/messaging.h"
 #include "scenario/ini.h"
-
-static bool has_value(const Section *section, const char *key, const char *value)
-{
-    return g_ascii_strcasecmp(written_value_or(section, key, ""), value) == 0;
-}
 
 static bool has_default(const Section *section, const char *key, const char *usual)
 {
@@ -175,76 +171,65 @@ const char *messaging_surplus_drops(const Samples *samples, guint variant, guint
            "if the subscriber is back and gets the messages over a new connection.";
 }
 
-typedef bool ClientTest(const Ini *settings, const Section *client);
+typedef bool ClientTest(const Samples *samples, RowId row, const Section *client);
 
-static bool retransmits(const Ini *settings, const Section *client)
+static bool some_client(const Samples *samples, ClientTest *passes)
+{
+    FOR_ROWS (row, samples) {
+        g_autoptr(GPtrArray) clients = settings_sections(settings_of(samples, row.variant, row.point), "rpc-client");
+        for (guint i = 0; i < clients->len; i++)
+            if (passes(samples, row, clients->pdata[i]))
+                return true;
+    }
+    return false;
+}
+
+/* True if calls of the client time out, but its count `repetitions` is 0. */
+static bool times_out_without(const Samples *samples, RowId row, const Section *client, const char *repetitions)
+{
+    return samples_value(samples, row.variant, row.point, "rpc_deadline_exceeded") > 0 &&
+           account_count(samples, row.variant, row.point, "rpc_deadline_exceeded", client->name) > 0 &&
+           account_count(samples, row.variant, row.point, repetitions, client->name) == 0;
+}
+
+static bool retransmits_too_late(const Samples *samples, RowId row, const Section *client)
 {
     g_auto(GStrv) names = parse_list(written_value_or(client, "rpc", ""));
     for (char **name = names; *name; name++) {
         g_autofree char *title = g_strconcat("rpc ", *name, NULL);
-        const Section *server = settings_section(settings, title);
+        const Section *server = settings_section(settings_of(samples, row.variant, row.point), title);
         if (!server || has_value(server, "transport", "stream") || has_value(server, "semantics", "maybe"))
             return false;
     }
 
     const Entry *entry = section_entry(client, "retry-interval");
     SimTime interval = 0;
-    return !entry || (parse_duration(entry->value, &interval, NULL) && interval > 0);
+    bool retransmits = !entry || (parse_duration(entry->value, &interval, NULL) && interval > 0);
+    return retransmits && times_out_without(samples, row, client, "rpc_retransmissions");
 }
 
-static bool retries_only_errors(const Ini *settings, const Section *client)
+static bool retries_only_errors(const Samples *samples, RowId row, const Section *client)
 {
     return !has_default(client, "max-attempts", "1") && has_default(client, "attempt-timeout", "off") &&
-           has_default(client, "hedge-after", "off");
-}
-
-/* True if calls of such a client time out in a row in which its count `repetitions` is 0. */
-static bool times_out_without(const Samples *samples, const char *repetitions, ClientTest *applies)
-{
-    FOR_ROWS (row, samples) {
-        if (!(samples_value(samples, row.variant, row.point, "rpc_deadline_exceeded") > 0))
-            continue;
-
-        const Ini *settings = settings_of(samples, row.variant, row.point);
-        for (guint s = 0; s < settings->sections->len; s++) {
-            const Section *client = settings->sections->pdata[s];
-            if (g_str_equal(client->kind, "rpc-client") && applies(settings, client) &&
-                account_count(samples, row.variant, row.point, "rpc_deadline_exceeded", client->name) > 0 &&
-                account_count(samples, row.variant, row.point, repetitions, client->name) == 0)
-                return true;
-        }
-    }
-    return false;
+           has_default(client, "hedge-after", "off") && times_out_without(samples, row, client, "rpc_retries");
 }
 
 /* The end of a run also cuts off the last calls of a healthy client, which costs it little. */
-static bool hangs_without_timeout(const Samples *samples, guint variant, guint point, const Section *client)
+static bool hangs_without_timeout(const Samples *samples, RowId row, const Section *client)
 {
-    return g_str_equal(client->kind, "rpc-client") && has_default(client, "deadline", "off") &&
-           has_default(client, "attempt-timeout", "off") &&
-           account_count(samples, variant, point, "rpc_unfinished", client->name) > 0 &&
-           account_count(samples, variant, point, WORK_COMPLETED, client->name) < CAVEAT_FULL_COVERAGE;
-}
-
-static bool has_hanging_calls(const Samples *samples)
-{
-    FOR_ROWS (row, samples) {
-        const GPtrArray *sections = settings_of(samples, row.variant, row.point)->sections;
-        for (guint s = 0; s < sections->len; s++)
-            if (hangs_without_timeout(samples, row.variant, row.point, sections->pdata[s]))
-                return true;
-    }
-    return false;
+    return has_default(client, "deadline", "off") && has_default(client, "attempt-timeout", "off") &&
+           account_count(samples, row.variant, row.point, "rpc_unfinished", client->name) > 0 &&
+           account_count(samples, row.variant, row.point, WORK_COMPLETED, client->name) < CAVEAT_FULL_COVERAGE;
 }
 
 void messaging_advise(const Samples *samples, GPtrArray *footnotes)
 {
-    if (times_out_without(samples, "rpc_retransmissions", retransmits))
+    if (some_client(samples, retransmits_too_late))
         add_note(footnotes, "An unanswered request is retransmitted after retry-interval, by default 1 s. A call or "
                             "attempt that times out by then is never retransmitted.");
-    if (times_out_without(samples, "rpc_retries", retries_only_errors))
+    if (some_client(samples, retries_only_errors))
         add_note(footnotes, "Without attempt-timeout, a call that gets no answer has no further attempt.");
-    if (measure_is_built_in("rpc_unfinished") && has_hanging_calls(samples))
+    if (measure_is_built_in("rpc_unfinished") && some_client(samples, hangs_without_timeout))
         add_note(footnotes, "Some calls had no reply when the run ended. A caller without a deadline never gives up.");
 
     bool can_acknowledge = !account_occurs(samples, "zmq_delivered");
