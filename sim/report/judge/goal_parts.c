@@ -12,7 +12,6 @@
 #include "report/stored/estimator.h"
 #include "report/stored/absence.h"
 #include "report/stored/headline.h"
-#include "report/stored/row_facts.h"
 #include "report/stored/times.h"
 #include "report/stored/unmeasured.h"
 #include "scenario/own/time_metrics.h"

@@ -11,7 +11,6 @@
 #include "report/judge/comparison.h"
 #include "report/judge/goal_parts.h"
 #include "report/judge/more_runs.h"
-#include "report/judge/time_goal.h"
 #include "report/stored/estimator.h"
 #include "scenario/metrics.h"
 #include "scenario/place.h"

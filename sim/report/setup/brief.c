@@ -11,7 +11,6 @@
 #include "report/judge/store_limit.h"
 #include "report/setup/setup_private.h"
 #include "report/stored/account.h"
-#include "report/exposure/written.h"
 #include "world/features/note_topics.h"
 
 enum { MAX_QUOTED_LENGTH = 48 };

@@ -7,7 +7,6 @@
 #include "core/phrase.h"
 #include "failure/domains.h"
 #include "failure/metric_names.h"
-#include "registry.h"
 #include "registry/plugins.h"
 #include "report/format/layout.h"
 #include "report/judge/result_warnings.h"

@@ -2,7 +2,6 @@
 /* Describes the workloads and groups of a set-up. */
 #include <string.h>
 
-#include "registry.h"
 #include "report/stored/row_facts.h"
 #include "report/setup/sentences.h"
 #include "report/exposure/written.h"

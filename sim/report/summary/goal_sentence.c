@@ -4,7 +4,6 @@
 #include <math.h>
 #include <string.h>
 
-#include "core/declared.h"
 #include "report/answer/series.h"
 #include "report/format/layout.h"
 #include "report/interval/delivery_interval.h"
