@@ -15,25 +15,19 @@
 
 enum { NAMES_SHOWN = 4 };
 
-/* Names for an error message: the first NAMES_SHOWN as text, and the count of all. */
-typedef struct {
-    GString *first;
-    uint32_t count;
-} NameSample;
-
-static void name_sample_add(NameSample *sample, const char *name)
+/* Returns the first names in quotes, for an error message.  Free it. */
+static char *first_names(const GPtrArray *names)
 {
-    if (sample->count < NAMES_SHOWN)
-        g_string_append_printf(sample->first, "%s'%s'", sample->count ? ", " : "", name);
-    else if (sample->count == NAMES_SHOWN)
-        g_string_append(sample->first, ", …");
-    sample->count++;
+    GString *text = g_string_new(NULL);
+    for (guint i = 0; i < MIN(names->len, NAMES_SHOWN); i++)
+        g_string_append_printf(text, "%s'%s'", i ? ", " : "", (char *)names->pdata[i]);
+    return g_string_free(g_string_append(text, names->len > NAMES_SHOWN ? ", …" : ""), FALSE);
 }
 
 /* ---- places ---- */
 
 /* Returns the place that has the name or id of a node; NODE_NONE if no place or several have it. */
-static uint32_t place_of(const Scenario *scenario, const Names *places, NodeId node, NameSample *unmatched)
+static uint32_t place_of(const Scenario *scenario, const Names *places, NodeId node, GPtrArray *unmatched)
 {
     const OverlayFile *file = scenario_file(scenario);
     const Names *names = scenario_names(scenario);
@@ -45,12 +39,12 @@ static uint32_t place_of(const Scenario *scenario, const Names *places, NodeId n
     if (place == NODE_NONE && file && file->ids && strcmp(name, number) != 0)
         place = names_find(places, file->used->ids->pdata[node]);
     if (place == NODE_NONE)
-        name_sample_add(unmatched, name);
+        g_ptr_array_add(unmatched, g_strdup(name));
     return place;
 }
 
 /* Returns the place of each node by its name.  Free it. */
-static uint32_t *places_match(const Scenario *scenario, NameSample *unmatched)
+static uint32_t *places_match(const Scenario *scenario, GPtrArray *unmatched)
 {
     const OverlayFile *file = scenario_file(scenario);
     g_autoptr(GPtrArray) list = network_place_names(scenario);
@@ -63,12 +57,13 @@ static uint32_t *places_match(const Scenario *scenario, NameSample *unmatched)
 
 static char *places_text(const Scenario *scenario)
 {
-    g_autoptr(GString) first = g_string_new(NULL);
-    NameSample shown = { first, 0 };
+    g_autoptr(GPtrArray) names = g_ptr_array_new();
     for (uint32_t p = 0; p < network_place_count(scenario); p++)
         if (network_place_name(scenario, p))
-            name_sample_add(&shown, network_place_name(scenario, p));
-    return shown.count ? g_strconcat("the places are called ", first->str, NULL) : g_strdup("the places have no names");
+            g_ptr_array_add(names, (gpointer)network_place_name(scenario, p));
+
+    g_autofree char *first = first_names(names);
+    return names->len ? g_strconcat("the places are called ", first, NULL) : g_strdup("the places have no names");
 }
 
 /* Returns the title of a column that names each node exactly once; NULL if there is none.  Free it. */
@@ -125,16 +120,16 @@ static void place_by_name(const Making *making, const Keys *keys)
         return;
     }
 
-    g_autoptr(GString) first = g_string_new(NULL);
-    NameSample unmatched = { first, 0 };
-    scenario->places = places_match(scenario, &unmatched);
-    if (!unmatched.count)
+    g_autoptr(GPtrArray) unmatched = g_ptr_array_new_with_free_func(g_free);
+    scenario->places = places_match(scenario, unmatched);
+    if (!unmatched->len)
         return;
 
+    g_autofree char *first = first_names(unmatched);
     g_autofree char *called = places_text(scenario);
     g_autofree char *remedy = naming_remedy(scenario);
-    keys_fault(keys, "placement", "%u node%s no place of the same name, or several: %s; %s; %s", unmatched.count,
-               unmatched.count == 1 ? " has" : "s have", first->str, called, remedy);
+    keys_fault(keys, "placement", "%u node%s no place of the same name, or several: %s; %s; %s", unmatched->len,
+               unmatched->len == 1 ? " has" : "s have", first, called, remedy);
 }
 
 /* Suggests placement = by-name if every node is named after a place, but may be placed elsewhere.  `names`
@@ -147,13 +142,12 @@ static void note_places(const Making *making, const char *path, const void *name
     if (!network_place_name(scenario, 0) || !parts_first(making->parts, scenario->latency.config, once))
         return;
 
-    g_autoptr(GString) first = g_string_new(NULL);
-    NameSample unmatched = { first, 0 };
-    g_autofree uint32_t *place = places_match(scenario, &unmatched);
+    g_autoptr(GPtrArray) unmatched = g_ptr_array_new_with_free_func(g_free);
+    g_autofree uint32_t *place = places_match(scenario, unmatched);
     for (NodeId v = 0; v < nodes; v++)
         in_order = in_order && place[v] == v;
 
-    if (!unmatched.count && !in_order)
+    if (!unmatched->len && !in_order)
         file_note(path,
                   "each node has the name of a place, but is not put there; to do so, write "
                   "'placement = by-name' in [network]",
@@ -204,24 +198,24 @@ static void fit_trace(const Making *making, const Part *failure)
     if (!churn.trace)
         return;
 
-    g_autoptr(GString) first = g_string_new(NULL);
-    NameSample unmatched = { first, 0 };
+    g_autoptr(GPtrArray) unmatched = g_ptr_array_new();
     bool by_name = churn.mapping == MAPPING_BY_NAME, in_order = churn.mapping == MAPPING_IN_ORDER;
-    for (uint32_t m = 0; churn.trace->names && m < churn.trace->nodes && (by_name || !unmatched.count); m++) {
+    for (uint32_t m = 0; churn.trace->names && m < churn.trace->nodes && (by_name || !unmatched->len); m++) {
         NodeId node = scenario_node_named(scenario, churn.trace->names[m]);
         if (node == NODE_NONE)
-            name_sample_add(&unmatched, churn.trace->names[m]);
+            g_ptr_array_add(unmatched, churn.trace->names[m]);
         in_order = in_order && node == m;
     }
 
     if (by_name && !churn.trace->names) {
         keys_fault(keys, "mapping", "the machines of this trace have no names; use mapping = sample or in-order");
-    } else if (by_name && unmatched.count) {
+    } else if (by_name && unmatched->len) {
+        g_autofree char *first = first_names(unmatched);
         keys_fault(keys, "mapping",
                    "%u machine%s of the trace %s no node of the same name, or several: %s; use the "
                    "names or ids of the nodes, or mapping = sample",
-                   unmatched.count, unmatched.count == 1 ? "" : "s", unmatched.count == 1 ? "has" : "have", first->str);
-    } else if (!by_name && churn.trace->names && !unmatched.count && !in_order) {
+                   unmatched->len, unmatched->len == 1 ? "" : "s", unmatched->len == 1 ? "has" : "have", first);
+    } else if (!by_name && churn.trace->names && !unmatched->len && !in_order) {
         g_auto(TableSource) source = { 0 };
         table_source_parse(&source, churn.path);
         g_autofree char *note = g_strdup_printf("the trace names nodes of the overlay, but other nodes may replay it; "

@@ -15,6 +15,7 @@
 #include "registry/plugins.h"
 #include "scenario/nodes/make.h"
 #include "scenario/nodes/places.h"
+#include "scenario/sets/sets.h"
 
 const Part *scenario_graph(const Scenario *scenario)
 {
@@ -40,6 +41,13 @@ const Names *scenario_names(const Scenario *scenario)
 unsigned long scenario_node_number(const Scenario *scenario, NodeId node)
 {
     return names_number(scenario_names(scenario), node);
+}
+
+char *scenario_node_label(const Scenario *scenario, NodeId node)
+{
+    uint32_t named;
+    char *const *names = scenario_node_names(scenario, &named);
+    return node < named ? g_strdup(names[node]) : g_strdup_printf("%lu", scenario_node_number(scenario, node));
 }
 
 NodeId scenario_node_named(const Scenario *scenario, const char *name)

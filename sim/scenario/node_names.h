@@ -16,6 +16,9 @@ const Names *scenario_names(const Scenario *scenario);
 /* Returns the number of a node in every text for users: with `numbers = file`, that of the file.  Print it with %lu. */
 unsigned long scenario_node_number(const Scenario *scenario, NodeId node);
 
+/* Returns the name of a node, or else that number.  Free it. */
+char *scenario_node_label(const Scenario *scenario, NodeId node);
+
 /* Returns the node that another file means by this name or id; NODE_NONE if there is none, or several.  If the overlay
  * has no numbers of its own, a number is a position. */
 NodeId scenario_node_named(const Scenario *scenario, const char *name);

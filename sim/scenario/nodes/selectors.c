@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "core/fault.h"
+#include "core/table/sheet.h"
 #include "failure/region.h"
 #include "scenario/layers.h"
 #include "scenario/node_names.h"
@@ -12,31 +13,21 @@
 
 enum { NODES_SHOWN = 3, PLACES_SHOWN = 6 };
 
-static void append_rest(GString *text, uint32_t count, uint32_t shown)
-{
-    if (count > shown)
-        g_string_append_printf(text, " and %u more", count - shown);
-}
-
 char *node_list_text(const Scenario *scenario, const NodeId *nodes, uint32_t count)
 {
-    uint32_t named;
-    char *const *names = scenario_node_names(scenario, &named);
     if (!count)
         return g_strdup("no node");
 
     GString *text = g_string_new(NULL);
-    if (!names)
+    if (!scenario_names(scenario))
         g_string_append(text, count == 1 ? "node " : "nodes ");
     for (uint32_t i = 0; i < MIN(count, NODES_SHOWN); i++) {
-        g_string_append(text, i ? ", " : "");
-        if (names && nodes[i] < named)
-            g_string_append(text, names[nodes[i]]);
-        else
-            g_string_append_printf(text, "%lu", scenario_node_number(scenario, nodes[i]));
+        g_autofree char *label = scenario_node_label(scenario, nodes[i]);
+        g_string_append_printf(text, "%s%s", i ? ", " : "", label);
     }
 
-    append_rest(text, count, NODES_SHOWN);
+    if (count > NODES_SHOWN)
+        g_string_append_printf(text, " and %u more", count - NODES_SHOWN);
     return g_string_free(text, FALSE);
 }
 
@@ -44,14 +35,9 @@ char *node_list_text(const Scenario *scenario, const NodeId *nodes, uint32_t cou
 
 static void append_candidates(GString *text, const char *what, const GPtrArray *names)
 {
-    if (!names || !names->len)
-        return;
-
-    g_string_append_printf(text, " (%s: ", what);
-    for (guint i = 0; i < MIN(names->len, PLACES_SHOWN); i++)
-        g_string_append_printf(text, "%s%s", i ? ", " : "", (char *)names->pdata[i]);
-    append_rest(text, names->len, PLACES_SHOWN);
-    g_string_append_c(text, ')');
+    g_autofree char *list = names && names->len ? texts_listed(names, PLACES_SHOWN) : NULL;
+    if (list)
+        g_string_append_printf(text, " (%s: %s)", what, list);
 }
 
 static PlaceMatch match_places(const Scenario *scenario, const char *key, const char *const *patterns,
@@ -186,12 +172,12 @@ static void add_parts(GPtrArray *lines, const Scenario *scenario, const Ini *set
 
 static char *parts_text(const NodeSets *sets, const NodeSet *section)
 {
-    GString *text = g_string_new("the sets ");
-    for (uint32_t i = 0; i < MIN(section->part_count, PLACES_SHOWN); i++)
-        g_string_append_printf(text, "%s%s", i ? ", " : "", sets->parts[section->first_part + i].name);
+    g_autoptr(GPtrArray) names = g_ptr_array_new();
+    for (uint32_t i = 0; i < section->part_count; i++)
+        g_ptr_array_add(names, (gpointer)sets->parts[section->first_part + i].name);
 
-    append_rest(text, section->part_count, PLACES_SHOWN);
-    return g_string_free(text, FALSE);
+    g_autofree char *list = texts_listed(names, PLACES_SHOWN);
+    return g_strconcat("the sets ", list, NULL);
 }
 
 /* Adds a line for each node set, and for each key of the other sections that selects nodes. */

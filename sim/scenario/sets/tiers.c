@@ -181,17 +181,13 @@ char *core_nodes_text(const Scenario *scenario)
         !find_fixed_sources(scenario, is_source))
         return NULL;
 
-    uint32_t size = nodes_count(count, scenario->nodes), named = 0;
+    uint32_t size = nodes_count(count, scenario->nodes);
     g_autofree NodeId *core = core_spread(scenario->nodes, size, is_source, layout.site_of);
-    char *const *names = scenario_node_names(scenario, &named);
 
     GString *text = g_string_new(size == 1 ? "node " : "nodes ");
     for (uint32_t i = 0; i < MIN(size, NAMED_MOST); i++) {
-        g_string_append(text, !i ? "" : i + 1 < size ? ", " : " and ");
-        if (core[i] < named)
-            g_string_append(text, names[core[i]]);
-        else
-            g_string_append_printf(text, "%lu", scenario_node_number(scenario, core[i]));
+        g_autofree char *label = scenario_node_label(scenario, core[i]);
+        g_string_append_printf(text, "%s%s", !i ? "" : i + 1 < size ? ", " : " and ", label);
     }
     if (size > NAMED_MOST)
         g_string_append_printf(text, " and %u more", size - NAMED_MOST);
