@@ -8,6 +8,8 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "core/formatted.h"
+
 enum { BLOCK = 1 << 16 };
 
 /* Common binary files, recognised by their first bytes. */
@@ -159,6 +161,12 @@ void (*file_listener)(const char *path, const char *notes, const char *roles);
 void file_note(const char *path, const char *notes, const char *roles)
 {
     if (file_listener) file_listener(path, notes, roles);
+}
+
+void file_notef(const char *path, const char *format, ...)
+{
+    g_autofree char *note = formatted_arguments(format), *shown = error_text(note);
+    file_note(path, shown, "");
 }
 
 static _Thread_local char last[256];

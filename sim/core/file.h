@@ -30,6 +30,9 @@ extern void (*file_named)(const char *path);
 void file_note(const char *path, const char *notes, const char *roles);
 extern void (*file_listener)(const char *path, const char *notes, const char *roles);
 
+/* The same for one note without roles, which passes through error_text(). */
+void file_notef(const char *path, const char *format, ...) G_GNUC_PRINTF(2, 3);
+
 /* Returns the name of the file that this thread has read last, for the message about exhausted memory; "" after
  * file_forget_last(). */
 const char *file_last(void);

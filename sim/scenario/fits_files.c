@@ -181,11 +181,10 @@ static void note_delays(const Making *making, const OverlayFile *file)
 
     link_advice_follow_format(&advice, file->details.format);
     g_autofree char *line = link_advice_text(&advice);
-    g_autofree char *note = g_strdup_printf("the column '%s' is not used; to take the latencies from it, write "
-                                            "'latency = %s' in [network]",
-                                            advice.column->name, line);
-    g_autofree char *shown = error_text(note);
-    file_note(file->path, shown, "");
+    file_notef(file->path,
+               "the column '%s' is not used; to take the latencies from it, write "
+               "'latency = %s' in [network]",
+               advice.column->name, line);
 }
 
 /* ---- traces ---- */

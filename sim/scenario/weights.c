@@ -6,7 +6,6 @@
 #include <string.h>
 
 #include "core/file.h"
-#include "core/formatted.h"
 #include "core/name_list.h"
 #include "core/table/sheet.h"
 #include "scenario/node_names.h"
@@ -86,13 +85,6 @@ static guint rows_try(const Making *making, const Weighted *rows, RowMapping map
     return scenario->nodes;
 }
 
-static void note_rows(const char *path, const char *format, ...) G_GNUC_PRINTF(2, 3);
-static void note_rows(const char *path, const char *format, ...)
-{
-    g_autofree char *note = formatted_arguments(format);
-    file_note(path, note, "");
-}
-
 /* Gives each node the row that has its name or id, or else its position.  Returns false if neither fits all rows. */
 static bool rows_match(const Making *making, const Weighted *rows, const char *path, const Keys *keys)
 {
@@ -107,7 +99,7 @@ static bool rows_match(const Making *making, const Weighted *rows, const char *p
         return positions && rows_try(making, rows, BY_NUMBER) == all;
 
     if (rows->guessed && !own)
-        note_rows(path, "each row belongs to the node that it names");
+        file_notef(path, "each row belongs to the node that it names");
     return true;
 }
 
@@ -141,18 +133,18 @@ static void rows_assign(const Making *making, const Config *config, const Keys *
         return;
 
     if (rows_try(making, rows, BY_INDEX) == scenario->nodes) {
-        note_rows(source.path,
-                  "the column of indices assigns the rows, so the first row is node %lu; to choose "
-                  "another, write table(FILE, name = COLUMN)",
-                  scenario_node_number(scenario, rows->index));
+        file_notef(source.path,
+                   "the column of indices assigns the rows, so the first row is node %lu; to choose "
+                   "another, write table(FILE, name = COLUMN)",
+                   scenario_node_number(scenario, rows->index));
     } else if (rows->name && !rows->guessed && (named || cell_whole(rows->name, &number))) {
         refuse_row(making, rows, source.path, keys);
     } else {
         rows_try(making, rows, BY_ORDER);
         if (rows->name)
-            note_rows(source.path, "%s, so the first row is node %lu",
-                      making->names ? "no column has the names of the nodes" : "the nodes have no names",
-                      scenario_node_number(scenario, 0));
+            file_notef(source.path, "%s, so the first row is node %lu",
+                       making->names ? "no column has the names of the nodes" : "the nodes have no names",
+                       scenario_node_number(scenario, 0));
     }
 }
 

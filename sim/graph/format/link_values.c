@@ -121,12 +121,10 @@ static bool refuse_link(const Reader *reader, guint link, const GError *reason)
 /* Tools such as Mininet write 0.5 for 0.5 %. */
 static void note_bare_losses(const Reader *reader)
 {
-    g_autofree char *note =
-        g_strdup_printf("the column '%s' is read as probabilities, so %g is a loss of %g %%; for "
-                        "percentages, write link(%s, %%)",
-                        reader->column->name, reader->largest_bare, 100 * reader->largest_bare, reader->argument);
-    g_autofree char *shown = error_text(note);
-    file_note(reader->draft->text->file, shown, "");
+    file_notef(reader->draft->text->file,
+               "the column '%s' is read as probabilities, so %g is a loss of %g %%; for "
+               "percentages, write link(%s, %%)",
+               reader->column->name, reader->largest_bare, 100 * reader->largest_bare, reader->argument);
 }
 
 static void note_unit_of_title(const Reader *reader)
@@ -135,9 +133,8 @@ static void note_unit_of_title(const Reader *reader)
     g_autofree char *note = quantity->unit ? title_unit_conflict(quantity->column, quantity->kind,
                                                                  unit_size_of(quantity->unit, quantity->kind))
                                            : title_bits_note(quantity->column, quantity->kind);
-    g_autofree char *shown = note ? error_text(note) : NULL;
-    if (shown)
-        file_note(reader->draft->text->file, shown, "");
+    if (note)
+        file_notef(reader->draft->text->file, "%s", note);
 }
 
 bool draft_keep_quantity(Draft *draft, const LinkQuantity *quantity)

@@ -113,11 +113,8 @@ static void note_unused(const Making *making, const OverlayFile *file, const Lin
 
     bool is_guessed = guess.unit && !format_defined_unit(file->details.format, guess.column, key->kind);
     g_autofree char *line = link_quantity_line(&guess);
-    g_autofree char *note =
-        g_strdup_printf("the column '%s' is not used; to take the %s from it, write '%s' in [network]%s", guess.column,
-                        key->plural, line, is_guessed ? ", if that is its unit" : "");
-    g_autofree char *shown = error_text(note);
-    file_note(file->path, shown, "");
+    file_notef(file->path, "the column '%s' is not used; to take the %s from it, write '%s' in [network]%s",
+               guess.column, key->plural, line, is_guessed ? ", if that is its unit" : "");
 }
 
 /* Returns the value of each directed link; NULL if the key names no column, or after an error. */
