@@ -176,11 +176,6 @@ static void add_with(Faults *faults, int line, const char *section, const char *
     g_array_insert_val(faults->list, at, fault);
 }
 
-static void add(Faults *faults, int line, const char *section, const char *key, const char *what)
-{
-    add_with(faults, line, section, key, what, "");
-}
-
 void faults_add_lines(Faults *faults, int line, const char *section, const char *key, const GPtrArray *lines)
 {
     g_autoptr(GString) more = g_string_new("");
@@ -194,7 +189,7 @@ void faults_add_lines(Faults *faults, int line, const char *section, const char 
 void faults_add(Faults *faults, int line, const char *section, const char *key, const char *format, ...)
 {
     g_autofree char *what = formatted_arguments(format);
-    add(faults, line, section, key, what);
+    add_with(faults, line, section, key, what, "");
 }
 
 char *faults_text(const Faults *faults)
@@ -313,7 +308,7 @@ void keys_conflict(const Keys *a, const char *key_a, const Keys *b, const char *
     const Keys *keys = first ? a : b;
     const char *key = first ? key_a : key_b;
     g_autofree char *what = formatted_arguments(format);
-    if (keys) add(keys->faults, keys_line(keys, key), keys->section, key, what);
+    if (keys) add_with(keys->faults, keys_line(keys, key), keys->section, key, what, "");
 }
 
 const char *keys_name(const Keys *keys, unsigned i)
@@ -324,17 +319,17 @@ const char *keys_name(const Keys *keys, unsigned i)
 void keys_fault(const Keys *keys, const char *key, const char *format, ...)
 {
     g_autofree char *what = formatted_arguments(format);
-    add(keys->faults, keys_line(keys, key), keys->section, key, what);
+    add_with(keys->faults, keys_line(keys, key), keys->section, key, what, "");
 }
 
 void keys_warn(const Keys *keys, const char *key, const char *format, ...)
 {
     g_autofree char *what = formatted_arguments(format);
-    add(faults_warnings(keys->faults), keys_line(keys, key), keys->section, key, what);
+    add_with(faults_warnings(keys->faults), keys_line(keys, key), keys->section, key, what, "");
 }
 
 void keys_note(const Keys *keys, const char *key, const char *format, ...)
 {
     g_autofree char *what = formatted_arguments(format);
-    add(faults_notes(keys->faults), keys_line(keys, key), keys->section, key, what);
+    add_with(faults_notes(keys->faults), keys_line(keys, key), keys->section, key, what, "");
 }

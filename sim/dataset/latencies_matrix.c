@@ -6,6 +6,7 @@
 
 #include "core/file_report.h"
 #include "core/spelling.h"
+#include "core/table/title_unit.h"
 #include "dataset/latencies_form.h"
 
 /* A labelled table with many more places than its shorter side is probably a list of pairs.  The slack admits small
@@ -288,9 +289,9 @@ Latencies *latencies_of_matrix(Sheet *table, LatencyForm form, LatencyLabels lab
 
     /* As in "Oslo (us)", or "rtt_us" in the corner.  A place can be called east-us. */
     if (table->titles && strpbrk(table->titles[m.from], "([") && !strstr(table->titles[m.from], "US"))
-        latency_check_unit(table, table->titles[m.from], file);
+        sheet_note_unit(table, table->titles[m.from], UNIT_TIME, file->unit_ns);
     if (labelled && table->titles && labels.column < table->width)
-        latency_check_unit(table, table->titles[labels.column], file);
+        sheet_note_unit(table, table->titles[labels.column], UNIT_TIME, file->unit_ns);
 
     for (guint c = 0; table->titles && c < m.columns; c++) {
         char *tidy = name_tidy(table->titles[m.from + c]);

@@ -14,11 +14,6 @@ static bool differs_from_scenario(const char *unit, const LatencyFile *file)
     return ns > 0 && file->unit_ns && ns != file->unit_ns;
 }
 
-void latency_check_unit(Sheet *table, const char *title, const LatencyFile *file)
-{
-    sheet_note_unit(table, title, UNIT_TIME, file->unit_ns);
-}
-
 bool latency_check_unit_member(Sheet *table, const char *text, const LatencyFile *file)
 {
     const char *unit = unit_spelled(text, UNIT_TIME);

@@ -22,14 +22,6 @@ static bool has_row_per_owner(const ListColumn *column)
     return g_hash_table_size(column->names) == column->owners->len;
 }
 
-static bool cells_have(const GPtrArray *cells, const char *characters)
-{
-    for (guint row = 0; row < cells->len; row++)
-        if (cells->pdata[row] && strpbrk(cells->pdata[row], characters))
-            return true;
-    return false;
-}
-
 static bool has_empty_cell(const GPtrArray *cells)
 {
     for (guint row = 0; row < cells->len; row++)
@@ -58,14 +50,14 @@ static void try_notation(const ListColumn *column, ListNotation notation, guint 
 
 static CellLists *read_brackets(const ListColumn *column)
 {
-    bool names_have_commas = list_column_owners_have(column, ",") && cells_have(column->cells, ";");
+    bool names_have_commas = cells_have(column->owners, ",") && cells_have(column->cells, ";");
     CellLists *lists = cell_lists_read(column, (ListNotation){ .enclosed = names_have_commas ? ";\n" : ",;\n" });
 
     /* NumPy separates by blanks, but names can have blanks too. */
     ListNotation notation = lists->notation;
     notation.enclosed = " \n";
     if (!lists->has_commas && cells_have(lists->names, " "))
-        try_notation(column, notation, lists->outer.known + list_column_owners_have(column, " "), &lists);
+        try_notation(column, notation, lists->outer.known + cells_have(column->owners, " "), &lists);
 
     notation = lists->notation;
     notation.keeps_inner = lists->known_inner || (!lists->inner.known && may_be_tuples(&lists->inner));
@@ -146,7 +138,7 @@ static bool are_ids(const ListColumn *column, const CellLists *lists)
         if (!g_ascii_isalnum(*name) || !strpbrk(name, G_CSET_DIGITS))
             return false;
     }
-    return !list_column_owners_have(column, " ");
+    return !cells_have(column->owners, " ");
 }
 
 /* Names such as "Anna Maria" or r1|r2 can consist of other names, so they need more than one sign. */
@@ -160,7 +152,7 @@ static bool cells_are_lists(const ListColumn *column, const CellLists *lists, co
     if (title_means_peers(title))
         return *separator == ' ' ? are_known || are_ids(column, lists)
                                  : outer->known || !cell_is_quantity(lists->example);
-    if (!are_known || list_column_owners_have(column, separator))
+    if (!are_known || cells_have(column->owners, separator))
         return false;
 
     guint without_name = column->cells->len - lists->plain - outer->count;
@@ -239,7 +231,7 @@ static CellLists *read_bare(const ListColumn *column, const char *title, const c
             return g_steal_pointer(&lists);
 
         bool is_usual =
-            (*notation.bare == ' ' && !title_means_peers(title)) || list_column_owners_have(column, notation.bare);
+            (*notation.bare == ' ' && !title_means_peers(title)) || cells_have(column->owners, notation.bare);
         if (!*doubtful &&
             (is_usual ? 2 * lists->outer.known > lists->outer.items : !are_numbers(column, notation.bare)))
             *doubtful = lists->example;

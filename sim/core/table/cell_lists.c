@@ -52,10 +52,10 @@ bool list_column_has_owner(const ListColumn *column, const char *name)
     return g_hash_table_contains(column->names, key);
 }
 
-bool list_column_owners_have(const ListColumn *column, const char *characters)
+bool cells_have(const GPtrArray *cells, const char *characters)
 {
-    for (guint row = 0; row < column->owners->len; row++)
-        if (strpbrk(column->owners->pdata[row], characters))
+    for (guint row = 0; row < cells->len; row++)
+        if (cells->pdata[row] && strpbrk(cells->pdata[row], characters))
             return true;
     return false;
 }

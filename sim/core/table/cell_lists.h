@@ -53,8 +53,8 @@ G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(ListColumn, list_column_clear)
 
 bool list_column_has_owner(const ListColumn *column, const char *name);
 
-/* True if the name of some owner contains one of the characters. */
-bool list_column_owners_have(const ListColumn *column, const char *characters);
+/* True if one of the cells contains one of the characters.  A cell may be NULL. */
+bool cells_have(const GPtrArray *cells, const char *characters);
 
 CellLists *cell_lists_read(const ListColumn *column, ListNotation notation);
 void cell_lists_free(CellLists *lists);

@@ -275,7 +275,7 @@ GArray *json_table_lines(const Text *text, const char *title)
         return NULL;
 
     g_auto(Text) copy = { .file = g_strdup(text->file), .data = g_strdup(text->data), .size = strlen(text->data) };
-    if (!is_json && !text_yaml_to_json_lines(&copy, NULL))
+    if (!is_json && !text_yaml_to_json(&copy, true, NULL))
         return NULL;
 
     g_autoptr(GHashTable) value_lines = g_hash_table_new(NULL, NULL);

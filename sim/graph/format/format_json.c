@@ -592,7 +592,6 @@ bool format_json(Draft *draft)
 
 bool format_yaml(Draft *draft)
 {
-    bool is_json = draft->link_lines ? text_yaml_to_json_lines(draft->text, draft->error)
-                                     : text_yaml_to_json(draft->text, draft->error);
+    bool is_json = text_yaml_to_json(draft->text, draft->link_lines != NULL, draft->error);
     return is_json && format_json(draft);
 }
