@@ -1,12 +1,15 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-#include "scenario/events.h"
-
+/* The events of a scenario, which make tables and goals use the worst window (metric/window.c).
+ *
+ * An event is a failure that can begin in mid-stream, or that begins earlier and has a written end in mid-stream.  So is
+ * a short workload beside a long one.  Other failures are background, such as churn from the start. */
 #include <math.h>
 
 #include "core/duration.h"
 #include "core/fault.h"
 #include "failure/failure.h"
 #include "scenario/failure_times.h"
+#include "scenario/make.h"
 #include "workload/publish.h"
 
 enum { FEWEST_PUBLICATIONS = 5 }; /* in a window; with fewer, chance decides which is the worst */

@@ -75,6 +75,9 @@ void making_name_nodes(Making *making);
 void making_latency(Making *making);
 void making_weights(Making *making);            /* call it when the number of nodes is known */
 
+/* Sets Scenario.has_event, and says if the stream suits its windows badly.  The scenario must have no errors. */
+void making_events(Making *making);
+
 /* Returns the number of nodes if it follows from the keys of the kind of overlay or of its mesh; else 0. */
 uint32_t scenario_implied_nodes(const Scenario *scenario);
 
@@ -99,9 +102,6 @@ double workloads_rate(const Scenario *scenario);
 
 /* Returns the most packets that the workloads of the kind `publish` make within `span` ns. */
 double workloads_packets_within(const Scenario *scenario, SimTime span);
-
-/* Returns in how many topics a workload makes each of its publications. */
-uint32_t workload_topics_each(const Scenario *scenario, const Part *workload);
 
 /* sets/sets.c: the sections [nodes NAME].  Call fits_sets() when the number of nodes is known. */
 void making_set(Making *making, const Section *section);
