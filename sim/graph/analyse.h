@@ -16,6 +16,9 @@ uint32_t graph_components(const Graph *graph, uint32_t *labels);
  * graph_components().  Returns the number of this component and sets *size to its number of nodes. */
 uint32_t graph_largest(const uint32_t *labels, uint32_t nodes, uint32_t components, uint32_t *size);
 
+/* False if the links form a tree, or a forest.  A dynamic overlay can always add links. */
+bool topology_has_spare_links(const Topology *topology);
+
 /* Returns the mean number of hops from the sources to the other nodes that they can reach; NaN if there is none. */
 double graph_mean_distance(const Graph *graph, const NodeId *sources, uint32_t count);
 

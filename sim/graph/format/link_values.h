@@ -22,7 +22,7 @@ bool link_quantity_guess(const Topology *topology, TopologyFormat format, Unit k
 /* Returns the line for [network], such as "loss = link(loss, %)".  Free it. */
 char *link_quantity_line(const LinkQuantity *quantity);
 
-/* latency_unit.c: what a graph file says about the unit of its latencies. */
+/* latency_column.c: what a graph file says about the unit of its latencies. */
 
 /* Returns the unit at the end of a name such as "delay_ms" or "length (km)"; NULL if there is none. */
 const char *latency_unit_in_name(const char *name);
