@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "core/spelling.h"
+#include "core/table/probes.h"
 #include "core/table/split.h"
 #include "core/table/title_unit.h"
 
@@ -186,4 +187,27 @@ bool sheet_quantity_in(Sheet *table, guint row, guint column, Unit unit, const c
     return sheet_fault(table, row, reason->code, error, "%s%s%s%s", reason->message,
                        bare && !default_unit ? "; the unit can also stand in the title of the column, in brackets" : "",
                        lacks_unit ? "; for the whole file, write " : "", lacks_unit ? hint : "");
+}
+
+bool probe_timed_out(const char *cell)
+{
+    return g_ascii_strcasecmp(cell, "timeout") == 0 || g_ascii_strcasecmp(cell, "timed out") == 0;
+}
+
+bool latency_is_missing(const char *cell)
+{
+    return cell_is_missing(cell) || g_ascii_strcasecmp(cell, "x") == 0 || strcmp(cell, "*") == 0 ||
+           probe_timed_out(cell) || cell_is_unlimited(cell);
+}
+
+ProbeOutcome probe_outcome(const char *cell)
+{
+    Numeral numeral;
+    if (!numeral_read(cell, &numeral))
+        return latency_is_missing(cell) ? PROBE_MISSING : PROBE_ANSWERED;
+
+    double value = g_ascii_strtod(numeral.plain, NULL);
+    if (value > 0 || (*numeral.rest && !unit_spelled(numeral.rest, UNIT_TIME)))
+        return PROBE_ANSWERED;
+    return value < 0 ? PROBE_NEGATIVE : PROBE_ZERO;
 }
