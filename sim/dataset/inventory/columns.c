@@ -98,19 +98,10 @@ static Field *field_below(Builder *builder, Field *parent, const char *key)
     return field;
 }
 
-static bool is_list_of_scalars(JsonNode *value)
-{
-    JsonArray *list = json_list(value);
-    for (guint i = 0; list && i < json_array_get_length(list); i++)
-        if (!is_scalar(json_array_get_element(list, i)))
-            return false;
-    return list != NULL;
-}
-
 /* At the top, every value is a cell; further down, only scalars and their lists are. */
 static void add_cells(Builder *builder, GArray *cells, Field *field, JsonNode *value)
 {
-    bool is_nested_list = field->depth > 1 && is_list_of_scalars(value);
+    bool is_nested_list = field->depth > 1 && json_is_list_of_scalars(value);
     if (field->depth == 1 || is_nested_list || (!json_map(value) && !json_list(value))) {
         g_autofree char *text = json_cell_text(value);
         field->has_cells |= !is_nested_list;

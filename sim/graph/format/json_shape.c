@@ -184,15 +184,6 @@ static bool has_only_numbers(JsonNode *list)
     return true;
 }
 
-static bool is_list_of_names(JsonNode *value)
-{
-    g_autoptr(GList) items = json_values(value);
-    for (const GList *item = items; item; item = item->next)
-        if (!JSON_NODE_HOLDS_VALUE(item->data))
-            return false;
-    return json_list(value) != NULL;
-}
-
 /* True if the lists of two keys could be two columns of a table: they are equally long, with numbers or a title. */
 static bool are_columns(JsonObject *map, const char *key, const char *next)
 {
@@ -208,7 +199,7 @@ bool json_may_be_adjacency(JsonObject *map)
     g_autoptr(GList) names = map ? json_object_get_members(map) : NULL;
     for (const GList *name = names; name; name = name->next) {
         const GList *next = name->next ? name->next : names;
-        if (!is_list_of_names(json_member(map, name->data)) ||
+        if (!json_is_list_of_scalars(json_member(map, name->data)) ||
             (next != name && are_columns(map, name->data, next->data)))
             return false;
     }
