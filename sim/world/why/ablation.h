@@ -199,7 +199,7 @@ int ablation_delay_cause(const Ablation *ablation, uint32_t publication, NodeId 
 int ablation_miss_cause(const Ablation *ablation, uint32_t publication, NodeId node);
 
 /* mechanism.c: classifies the misses of one watched run by mechanism.  It needs no trial, and looks only at copies,
- * links and failures, so it works for every protocol.  docs/details/why.md has the whole rule. */
+ * links and failures, so it works for every protocol.  That file begins with the rules. */
 
 /* Also fills `marks`, unless it is NULL. */
 Mechanisms mechanisms_classify(const Ablation *ablation, const MissMarks *marks);
