@@ -54,16 +54,13 @@ static bool has_dropped(const TrialPair *pair)
 static bool new_seeds_confirm(const TrialPair *pair, bool *confirmed, GError **error)
 {
     Ablation *ablation = pair->ablation;
-    g_autoptr(GArray) no_edits = g_array_new(FALSE, FALSE, sizeof(Edit));
     uint64_t first_with = ablation_count(ablation, harmed(pair->with, pair->harm));
     uint64_t first_without = ablation_count(ablation, harmed(pair->without, pair->harm));
 
     for (guint done = 1, worse = 0, equal = 0;; done++) {
         uint64_t seed = ablation_new_seed(ablation, done - 1);
-        LateTrial trials[] = {
-            { pair->with->removed, no_edits, { ablation->slow_count, 0 }, .protocol_seed = seed },
-            { pair->without->removed, no_edits, { ablation->slow_count, 0 }, .protocol_seed = seed }
-        };
+        LateTrial trials[] = { { .changes.removed = pair->with->removed, .protocol_seed = seed },
+                               { .changes.removed = pair->without->removed, .protocol_seed = seed } };
         if (!ablation_time(ablation, trials, G_N_ELEMENTS(trials), error))
             return false;
         if (trials[0].missed == UINT64_MAX || trials[1].missed == UINT64_MAX)
