@@ -23,7 +23,6 @@
 #include "scenario/sets/sets.h"
 #include "workload/publish.h"
 #include "world/why/capacity.h"
-#include "world/why/restoring.h"
 
 enum { LIMITS_MOST = 8 };
 

@@ -31,15 +31,10 @@ typedef struct {
     World world;
     bool ran;
     RunResult *result; /* owns World.result; NULL once the answer has taken it */
-    MissCount count;   /* of the real run */
+    bool has_misses;   /* of the real run, as in Mechanisms */
+    bool may_go_on;    /* drain = auto might ask for a longer real run */
     Ending ending;     /* of the real run, for world_conclude() */
 } AblationRun;
-
-/* The misses of some mechanisms, each like WhyTrial.missed. */
-typedef struct {
-    uint64_t *no_path; /* only if the links never change */
-    uint64_t *joining, *left;
-} MissMarks;
 
 typedef struct {
     WhyRun run;
@@ -57,7 +52,8 @@ typedef struct {
     uint32_t row_count;
     uint64_t *expected;    /* like WhyTrial.missed */
     Mechanisms mechanisms; /* of the publications in `asked` */
-    MissMarks marks;
+    /* Like WhyTrial.missed, for MISS_JOINING, MISS_LEFT and, if the links never change, MISS_NO_PATH; else NULL. */
+    uint64_t *marks[MISS_KINDS];
     GPtrArray *trials; /* array of WhyTrial *; the first is the real run */
     GArray *untried;   /* array of Untried */
     GArray *suspects;  /* array of Suspect: those that the trials judge */
@@ -110,7 +106,6 @@ const WhyTrial *ablation_paths(Ablation *ablation, SuspectSet removed, GError **
 
 /* True if a publication of the real run counts, and the question is about it. */
 bool ablation_is_asked(const Ablation *ablation, uint32_t publication);
-bool ablation_selects(const Ablation *ablation, uint32_t publication); /* the same, even if it does not count */
 
 /* Returns how many bits these publications have in WhyTrial.missed or WhyTrial.late. */
 uint64_t ablation_asked(const Ablation *ablation, const uint64_t *bits);
@@ -201,8 +196,8 @@ int ablation_miss_cause(const Ablation *ablation, uint32_t publication, NodeId n
 /* mechanism.c: classifies the misses of one watched run by mechanism.  It needs no trial, and looks only at copies,
  * links and failures, so it works for every protocol.  That file begins with the rules. */
 
-/* Also fills `marks`, unless it is NULL. */
-Mechanisms mechanisms_classify(const Ablation *ablation, const MissMarks *marks);
+/* Also fills `marks`, which is Ablation.marks or NULL. */
+Mechanisms mechanisms_classify(const Ablation *ablation, uint64_t *const *marks);
 
 /* True if a cause can lead to the mechanism by which a run misses most deliveries. */
 bool mechanisms_suggest(const Mechanisms *mechanisms, int cause);

@@ -1,13 +1,12 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Counts the misses of a run by cause, by disturbance, and by node or link. */
-#include <string.h>
-
 #include "core/compare.h"
-#include "world/why/ablation.h"
+#include "core/container/map.h"
 #include "world/why/blame.h"
 
 typedef struct {
     Culprit culprit;
+    uint32_t number; /* in the order of their first misses */
     uint32_t publication;
     NodeId node;
     bool is_own; /* the miss is that of the node to which it is charged */
@@ -15,14 +14,9 @@ typedef struct {
 
 typedef struct {
     GHashTable *charged;       /* a set of CulpritEntry */
-    GHashTable *pairs;         /* a set of Pair: which nodes miss something because of which culprit */
+    Map pairs;                 /* the number of a culprit, with each node that misses something because of it */
     const CulpritEntry **last; /* for each node: the culprit of its last miss */
 } Tally;
-
-typedef struct {
-    const CulpritEntry *charged;
-    uintptr_t node;
-} Pair;
 
 static guint culprit_hash(gconstpointer key)
 {
@@ -43,16 +37,6 @@ static gboolean culprit_equal(gconstpointer a, gconstpointer b)
            x->domain == y->domain && !site_links_compare(&x->site_link, &y->site_link);
 }
 
-static guint pair_hash(gconstpointer key)
-{
-    return (guint)random_hash((uintptr_t)((const Pair *)key)->charged ^ (uint64_t)((const Pair *)key)->node << 32);
-}
-
-static gboolean pair_equal(gconstpointer a, gconstpointer b)
-{
-    return memcmp(a, b, sizeof(Pair)) == 0;
-}
-
 /* Returns the place of a miss.  It has neither a node, a domain nor a site link if the place is unknown. */
 static Culprit culprit_of(const Blame *blame)
 {
@@ -70,16 +54,18 @@ static Culprit culprit_of(const Blame *blame)
 /* Returns true if the pair is new. */
 static bool pair_add(Tally *tally, const CulpritEntry *charged, NodeId node)
 {
-    Pair pair = { charged, node };
-    return !g_hash_table_contains(tally->pairs, &pair) && g_hash_table_add(tally->pairs, g_memdup2(&pair, sizeof pair));
+    uint32_t before = tally->pairs.count;
+    map_set(&tally->pairs, (uint64_t)charged->number << 32 | node, GINT_TO_POINTER(true));
+    return tally->pairs.count > before;
 }
 
 static void tally_add(Tally *tally, const Blame *blame, uint32_t publication, NodeId node)
 {
     bool is_own = blame->domain ? node == blame->node : node == culprit_of(blame).node;
-    CulpritEntry wanted = { culprit_of(blame), publication, node, is_own },
-                 *charged = (CulpritEntry *)tally->last[node];
+    CulpritEntry wanted = { culprit_of(blame), 0, publication, node, is_own };
+    CulpritEntry *charged = (CulpritEntry *)tally->last[node];
     if (!charged || !culprit_equal(charged, &wanted)) {
+        wanted.number = g_hash_table_size(tally->charged);
         charged = g_hash_table_lookup(tally->charged, &wanted);
         if (!charged)
             g_hash_table_add(tally->charged, charged = g_memdup2(&wanted, sizeof wanted));
@@ -104,14 +90,9 @@ static void tally_add(Tally *tally, const Blame *blame, uint32_t publication, No
 static gint by_misses(gconstpointer a, gconstpointer b)
 {
     const Culprit *x = a, *y = b;
-    int order = COMPARE(y->missed, x->missed) ?: COMPARE(x->node, y->node) ?: COMPARE(x->other, y->other);
-    if (order)
-        return order;
-    if (x->domain != y->domain)
-        return g_strcmp0(x->domain, y->domain);
-    if (x->site_link.site || y->site_link.site)
-        return site_links_compare(&x->site_link, &y->site_link);
-    return x->cause != y->cause ? x->cause - y->cause : (int)x->part - (int)y->part;
+    return COMPARE(y->missed, x->missed) ?: COMPARE(x->node, y->node) ?: COMPARE(x->other, y->other)
+           ?: g_strcmp0(x->domain, y->domain) ?: site_links_compare(&x->site_link, &y->site_link)
+           ?: COMPARE(x->cause, y->cause) ?: COMPARE(x->part, y->part);
 }
 
 static void blame_count(Why *why, const Blame *blame)
@@ -174,15 +155,15 @@ void attribution_count(Attribution *attribution, Why *why, uint32_t *publication
 {
     const World *world = attribution->world;
     g_autoptr(GHashTable) charged = g_hash_table_new_full(culprit_hash, culprit_equal, g_free, NULL);
-    g_autoptr(GHashTable) pairs = g_hash_table_new_full(pair_hash, pair_equal, g_free, NULL);
     g_autofree const CulpritEntry **last = g_new0(const CulpritEntry *, world->nodes);
     bool is_example = attribution->ablation->question->scope == WHY_EXAMPLE;
-    Tally tally = { charged, pairs, last };
+    Tally tally = { .charged = charged, .last = last };
 
     attribution_find_own(attribution);
     for (uint32_t i = 0; i < world->publication_count; i++)
         if (ablation_is_asked(attribution->ablation, i))
             count_one(attribution, why, &tally, i);
+    map_clear(&tally.pairs);
 
     g_autoptr(GList) sorted = g_list_sort(g_hash_table_get_keys(charged), by_misses);
     for (const GList *item = sorted; item; item = item->next) {
