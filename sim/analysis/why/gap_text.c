@@ -18,12 +18,6 @@ static const struct {
     [GAP_RUN_ENDED] = { "run_ended", "the run ended before it came" },
 };
 
-/* A variant with the gaps of all its runs. */
-typedef struct {
-    uint32_t variant;
-    GapCounts gaps;
-} GapColumn;
-
 /* With GAP_CAUSES, counts all. */
 static uint64_t open_count(const GapCounts *gaps, GapCause cause)
 {
@@ -34,32 +28,25 @@ static uint64_t open_count(const GapCounts *gaps, GapCause cause)
     return count;
 }
 
-/* Returns a GapColumn for each variant with gaps, and adds the open ones to *total. */
-static GArray *columns_new(const MissTable *table, GapCounts *total)
+/* Returns the columns (const MissColumn *) with gaps, and adds the open ones to *total. */
+static GPtrArray *columns_new(const MissTable *table, GapCounts *total)
 {
-    GArray *columns = g_array_new(FALSE, FALSE, sizeof(GapColumn));
+    GPtrArray *columns = g_ptr_array_new();
     for (guint i = 0; i < table->columns->len; i++) {
-        const MissColumn *misses = miss_column(table, i);
-        GapColumn column = { .variant = misses->variant };
-        for (const ClassifiedRun *run = misses->runs; run < misses->runs + misses->count; run++) {
-            column.gaps.all += run->mechanisms.gaps.all;
-            for (GapCause cause = 0; cause < GAP_CAUSES; cause++) {
-                column.gaps.open[cause] += run->mechanisms.gaps.open[cause];
-                total->open[cause] += run->mechanisms.gaps.open[cause];
-            }
-        }
-
-        if (column.gaps.all)
-            g_array_append_val(columns, column);
+        const MissColumn *column = miss_column(table, i);
+        for (GapCause cause = 0; cause < GAP_CAUSES; cause++)
+            total->open[cause] += column->overall.gaps.open[cause];
+        if (column->overall.gaps.all)
+            g_ptr_array_add(columns, (gpointer)column);
     }
     return columns;
 }
 
-static void add_row(Table *rows, const GArray *columns, GapCause cause)
+static void add_row(Table *rows, const GPtrArray *columns, GapCause cause)
 {
     table_add(rows, cause < GAP_CAUSES ? causes[cause].words : "never received");
     for (guint i = 0; i < columns->len; i++) {
-        const GapCounts *gaps = &g_array_index(columns, GapColumn, i).gaps;
+        const GapCounts *gaps = &((const MissColumn *)columns->pdata[i])->overall.gaps;
         table_take(rows, why_percent_text((double)open_count(gaps, cause) / (double)gaps->all));
     }
 }
@@ -90,14 +77,14 @@ static char *limit_of_protocol(const Scenario *scenario, const GapCounts *gaps)
 }
 
 /* Variants with the same limit share a note. */
-static void explain_limits(Table *rows, const MissTable *table, const GArray *columns)
+static void explain_limits(Table *rows, const MissTable *table, const GPtrArray *columns)
 {
     const Plan *plan = table->plan;
     g_autoptr(GPtrArray) limits = g_ptr_array_new_with_free_func(g_free);
     for (guint i = 0; i < columns->len; i++) {
-        const GapColumn *column = &g_array_index(columns, GapColumn, i);
+        const MissColumn *column = columns->pdata[i];
         const Scenario *scenario = plan->scenarios[column->variant * plan->point_count + table->point];
-        g_ptr_array_add(limits, limit_of_protocol(scenario, &column->gaps));
+        g_ptr_array_add(limits, limit_of_protocol(scenario, &column->overall.gaps));
     }
 
     for (guint i = 0; i < limits->len; i++) {
@@ -108,7 +95,7 @@ static void explain_limits(Table *rows, const MissTable *table, const GArray *co
                 continue;
 
             g_clear_pointer(&limits->pdata[k], g_free);
-            g_ptr_array_add(names, why_variant_text(plan, g_array_index(columns, GapColumn, k).variant, ""));
+            g_ptr_array_add(names, why_variant_text(plan, ((const MissColumn *)columns->pdata[k])->variant, ""));
         }
 
         g_autofree char *list = layout_list(names);
@@ -120,7 +107,7 @@ static void explain_limits(Table *rows, const MissTable *table, const GArray *co
 void gap_table_add(Document *document, const MissTable *table, const WhyQuestion *question)
 {
     GapCounts total = { 0 };
-    g_autoptr(GArray) columns = columns_new(table, &total);
+    g_autoptr(GPtrArray) columns = columns_new(table, &total);
     if (!open_count(&total, GAP_CAUSES))
         return;
 
@@ -129,7 +116,7 @@ void gap_table_add(Document *document, const MissTable *table, const WhyQuestion
     Table *rows = table_new("");
     table_column(rows, 'l', "cause", "");
     for (guint i = 0; i < columns->len; i++) {
-        uint32_t variant = g_array_index(columns, GapColumn, i).variant;
+        uint32_t variant = ((const MissColumn *)columns->pdata[i])->variant;
         g_autofree char *name = columns->len > 1 ? layout_variant(plan_variant_label(table->plan, variant), variant)
                                                  : why_variant_text(table->plan, variant, "in ");
         table_column(rows, 'r', heading, name);

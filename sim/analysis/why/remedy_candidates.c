@@ -153,14 +153,6 @@ static void add_extra_links(GArray *candidates, const Scenario *scenario)
         candidate_add(candidates, "raise", KEY_REDUNDANCY, edit, effect_of(KEY_REDUNDANCY, edit.section));
 }
 
-static bool is_overloaded(const MissColumn *column)
-{
-    for (uint32_t i = 0; i < column->count; i++)
-        if (column->runs[i].mechanisms.overloaded)
-            return true;
-    return false;
-}
-
 /* Lifts the limit that a stream overloads.  Without one, a burst may have met any limit that is set. */
 static void add_capacities(GArray *candidates, const Scenario *scenario, const MissColumn *column)
 {
@@ -177,10 +169,8 @@ static void add_capacities(GArray *candidates, const Scenario *scenario, const M
         { BOTTLENECK_PROCESSOR, "shorten", "processing", "0 s", "receiving takes no CPU time" },
         { BOTTLENECK_PROCESSOR, "shorten", "send-processing", "0 s", "sending takes no CPU time" },
     };
-    Bottleneck bottleneck = BOTTLENECK_OTHER;
-    for (uint32_t i = 0; i < column->count && bottleneck == BOTTLENECK_OTHER; i++)
-        bottleneck = column->runs[i].mechanisms.bottleneck;
 
+    Bottleneck bottleneck = column->overall.bottleneck;
     Subject network = subject_unnamed(scenario, "network");
     bool may_queue = column->shares[MISS_LATE] + column->shares[MISS_DROPPED] + column->shares[MISS_RUN_ENDED] > 0;
     for (size_t i = 0; i < G_N_ELEMENTS(lifts); i++) {
@@ -199,27 +189,6 @@ static void add_capacities(GArray *candidates, const Scenario *scenario, const M
             candidate_add(candidates, "raise", 0, lift,
                           lift.name ? "no message waits for this link" : "no message waits for a link");
     }
-}
-
-static SimTime longest_run(const MissColumn *column)
-{
-    SimTime length = 0;
-    for (uint32_t i = 0; i < column->count; i++)
-        length = MAX(length, column->runs[i].mechanisms.length);
-    return length;
-}
-
-static StoreDemand largest_demand(const MissColumn *column)
-{
-    StoreDemand largest = { 0 };
-    for (uint32_t i = 0; i < column->count; i++) {
-        const StoreDemand *demand = &column->runs[i].mechanisms.store;
-        largest.outage = MAX(largest.outage, demand->outage);
-        largest.span = MAX(largest.span, demand->span);
-        largest.packets = MAX(largest.packets, demand->packets);
-        largest.all_packets = MAX(largest.all_packets, demand->all_packets);
-    }
-    return largest;
 }
 
 /* A node set may have a store of its own.  No node gets a smaller store than it has. */
@@ -242,7 +211,7 @@ static void add_stores(GArray *candidates, const Scenario *scenario, const MissC
 {
     Subject protocol = subject_unnamed(scenario, "protocol");
     for (const Param *param = protocol.part->variant->params; param && param->type; param++) {
-        g_autofree char *value = store_size_advise(scenario, param, largest_demand(column));
+        g_autofree char *value = store_size_advise(scenario, param, column->overall.store);
         if (value && key_is(param, KEY_CAPACITY) && setting_applies(&protocol, param))
             candidate_add(candidates, "raise", KEY_CAPACITY, store_edit(scenario, param, value),
                           "a node stores publications for longer");
@@ -252,7 +221,7 @@ static void add_stores(GArray *candidates, const Scenario *scenario, const MissC
 static void add_connections(GArray *candidates, const Scenario *scenario, const MissColumn *column)
 {
     bool may_outlast =
-        largest_demand(column).outage > 0 && column->shares[MISS_PARTITION] + column->shares[MISS_NO_PATH] > 0;
+        column->overall.store.outage > 0 && column->shares[MISS_PARTITION] + column->shares[MISS_NO_PATH] > 0;
     bool is_realistic = part_has_trait(scenario, &scenario->protocol, TRAIT_REAL_ONE_CONNECTS);
     Subject protocol = subject_unnamed(scenario, "protocol");
     if (!(column->shares[MISS_LOST] > 0) &&
@@ -355,7 +324,7 @@ GArray *remedy_candidates(const Scenario *scenario, const MissColumn *column, co
     add_capacities(candidates, scenario, column);
 
     /* A longer queue takes a burst, but would only hide an overload. */
-    if (column->shares[MISS_DROPPED] > 0 && !is_overloaded(column))
+    if (column->shares[MISS_DROPPED] > 0 && !column->overall.overloaded)
         add_limits(candidates, scenario, "network");
     if (why && why_is_about_latency(why))
         add_blamed(candidates, why->late->causes);
@@ -416,7 +385,7 @@ guint remedy_longer_stores(const Scenario *scenario, const MissColumn *column, R
 
     guint count = 0;
     for (const Param *param = protocol.part->variant->params; param && param->type && count < 2; param++) {
-        g_autofree char *value = store_size_advise(scenario, param, largest_demand(column));
+        g_autofree char *value = store_size_advise(scenario, param, column->overall.store);
         if (!value || !key_is(param, KEY_COUNTS_PERIODS))
             continue;
 
@@ -452,10 +421,10 @@ guint remedy_end_of_stream(const Scenario *scenario, const MissColumn *column, R
 
 bool remedy_longer_run(const Scenario *scenario, const MissColumn *column, RemedyCandidate *candidate)
 {
-    if (!(column->shares[MISS_RUN_ENDED] > 0) || is_overloaded(column))
+    if (!(column->shares[MISS_RUN_ENDED] > 0) || column->overall.overloaded)
         return false;
 
-    SimTime twice = 2 * MIN(longest_run(column), SIM_NEVER / 2);
+    SimTime twice = 2 * MIN(column->overall.length, SIM_NEVER / 2);
     g_autofree char *value = format_duration(round_time_after(twice - 1));
     const char *key = scenario->settings.duration >= 0 ? "duration" : "drain";
     *candidate = (RemedyCandidate){ { .section = "scenario", .key = key, .value = g_intern_string(value) },

@@ -3,7 +3,6 @@
 #include <math.h>
 
 #include "analysis/why/remedies.h"
-#include "report/stored/headline.h"
 #include "report/stored/planned.h"
 #include "scenario/layers.h"
 
