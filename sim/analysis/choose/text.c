@@ -3,13 +3,13 @@
 #include <math.h>
 #include <string.h>
 
-#include "analysis/cells.h"
 #include "analysis/choose/choice.h"
 #include "report/stored/final_losses.h"
 #include "report/judge/goal_parts.h"
 #include "report/stored/headline.h"
 #include "report/format/json.h"
 #include "report/format/layout.h"
+#include "report/summary/cell_text.h"
 #include "analysis/plan_fields.h"
 #include "scenario/sites.h"
 

@@ -2,7 +2,6 @@
 /* The answer of `tune`, as a screen and as JSON. */
 #include <math.h>
 
-#include "analysis/cells.h"
 #include "core/metric_text.h"
 #include "experiment/store.h"
 #include "report/stored/validity.h"
@@ -16,6 +15,7 @@
 #include "report/judge/time_goal.h"
 #include "report/stored/settings.h"
 #include "report/summary/blocks.h"
+#include "report/summary/cell_text.h"
 #include "scenario/ini.h"
 
 enum { MAX_ROWS = 30 }; /* of a large sweep, the table has the settings around the best */

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The remedies, as a table and as JSON. */
 #include "analysis/why/remedies.h"
-#include "analysis/cells.h"
 #include "analysis/why/why_text.h"
 #include "report/format/json.h"
 #include "report/format/layout.h"
@@ -207,11 +206,7 @@ static void add_helpful(Document *document, const MissTable *table, const MissCo
 {
     add_instruction(document, table, column);
     add_conflicts(document, table, column);
-    if (column->remedies->runs < column->replications->len) {
-        g_autofree char *runs = why_first_runs_text(column->remedies->runs, column->replications->len);
-        document_line(document, "%s", runs);
-    }
-
+    why_first_runs_add(document, column->remedies->runs, column->replications->len);
     add_early_stop(document, column->remedies);
     add_scope(document, column->remedies, question);
     document_table(document, NULL, remedy_table(table, column));

@@ -188,10 +188,7 @@ static void add_trials(Document *document, const Shortfall *shortfall, const Sho
     }
 
     document_title(document, "What the failures and losses cost%s", variant);
-    if (row->replications->len < row->runs) {
-        g_autofree char *runs = why_first_runs_text(row->replications->len, row->runs);
-        document_line(document, "%s", runs);
-    }
+    why_first_runs_add(document, row->replications->len, row->runs);
 
     Table *table = table_new("");
     table_column(table, 'l', "change in the scenario", "");

@@ -23,18 +23,6 @@ typedef struct {
     double longest;     /* the value at the right end */
 } Drawing;
 
-static void bar_clear(gpointer bar)
-{
-    g_free(((StackedBar *)bar)->name);
-}
-
-GArray *stacked_bars_new(void)
-{
-    GArray *bars = g_array_new(FALSE, FALSE, sizeof(StackedBar));
-    g_array_set_clear_func(bars, bar_clear);
-    return bars;
-}
-
 static const StackedBar *bar_at(const StackedBars *chart, guint i)
 {
     return &g_array_index(chart->bars, StackedBar, i);

@@ -11,7 +11,7 @@ typedef struct {
 } BarPart;
 
 typedef struct {
-    char *name;          /* owned */
+    const char *name;
     const char *colour;  /* of the name; NULL: black */
     const double *parts; /* one for each of StackedBars.parts */
 } StackedBar;
@@ -21,12 +21,10 @@ typedef struct {
     const char *axis;  /* its label */
     const BarPart *parts;
     guint part_count;
-    GArray *bars; /* array of StackedBar, from stacked_bars_new() */
+    GArray *bars; /* array of StackedBar */
     double unit;  /* the value that is 1 on the axis */
     bool has_shares;
 } StackedBars;
-
-GArray *stacked_bars_new(void);
 
 /* Draws from the height `y` downwards, and returns the height at which the drawing ends. */
 double stacked_bars_draw(Canvas *canvas, const StackedBars *chart, double y);

@@ -17,40 +17,34 @@ static gint64 number_of(const Why *why, NodeId node)
     return (gint64)why->numbers[node];
 }
 
-static void add_name(JsonBuilder *json, const Why *why, NodeId node)
+/* Names come from files, which may be in any encoding. */
+static void add_name(JsonBuilder *json, const char *format, const char *name)
 {
-    g_autofree char *name = g_utf8_make_valid(why->names[node], -1);
-    json_add(json, "%s", name);
+    g_autofree char *valid = g_utf8_make_valid(name, -1);
+    json_add(json, format, valid);
 }
 
 /* Adds the members for a node, or for a link if `other` is a node, too. */
 static void add_place(JsonBuilder *json, const Why *why, NodeId node, NodeId other)
 {
-    if (other == NODE_NONE)
+    if (other == NODE_NONE) {
         json_add(json, "node: %t", number_of(why, node));
-    else
-        json_add(json, "link: [%t, %t]", number_of(why, node), number_of(why, other));
-    if (!why->names)
+        if (why->names)
+            add_name(json, "name: %s", why->names[node]);
         return;
+    }
 
-    json_add(json, other == NODE_NONE ? "name:" : "names: [");
-    add_name(json, why, node);
-    if (other != NODE_NONE) {
-        add_name(json, why, other);
-        json_add(json, "]");
+    json_add(json, "link: [%t, %t]", number_of(why, node), number_of(why, other));
+    if (why->names) {
+        add_name(json, "names: [%s", why->names[node]);
+        add_name(json, "%s]", why->names[other]);
     }
 }
 
 static void add_site_link(JsonBuilder *json, const SiteLinkName *link)
 {
-    g_autofree char *site = g_utf8_make_valid(link->site, -1);
-    json_add(json, "site: %s, direction: %s", site, link->is_downlink ? "downlink" : "uplink");
-}
-
-static void add_domain(JsonBuilder *json, const char *label)
-{
-    g_autofree char *valid = g_utf8_make_valid(label, -1);
-    json_add(json, "domain: %s", valid);
+    add_name(json, "site: %s", link->site);
+    json_add(json, "direction: %s", link->is_downlink ? "downlink" : "uplink");
 }
 
 static void add_low_parameter(JsonBuilder *json, const LowParameter *low)
@@ -222,7 +216,7 @@ char *why_json(const Why *why, const WhyRun *run, const MissTable *table)
         if (culprit->site_link.site)
             add_site_link(json, &culprit->site_link);
         else if (culprit->domain)
-            add_domain(json, culprit->domain);
+            add_name(json, "domain: %s", culprit->domain);
         else
             add_place(json, why, culprit->node, culprit->other);
         json_add(json, "missed: %t, cause: %s, nodes_hit: %d", (gint64)culprit->missed, cause_name(culprit->cause),

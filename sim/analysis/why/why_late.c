@@ -290,45 +290,30 @@ static void hop_rows_add(Table *table, const Why *why, const StoryHop *hop)
     }
 }
 
-static gint longest_first(gconstpointer a, gconstpointer b)
-{
-    SimTime x = hop_time(*(const StoryHop *const *)a), y = hop_time(*(const StoryHop *const *)b);
-    return (x < y) - (x > y);
-}
-
-/* Restores the order along the path: all hops are elements of one array. */
-static gint by_address(gconstpointer a, gconstpointer b)
-{
-    const StoryHop *x = *(const StoryHop *const *)a, *y = *(const StoryHop *const *)b;
-    return (x > y) - (x < y);
-}
-
 void why_hops_add(Document *document, const Why *why)
 {
     enum { HOPS_MOST = 12 };
     const GArray *hops = why->story->hops;
-    g_autoptr(GPtrArray) shown = g_ptr_array_new();
+    g_autofree double *omitted = g_new(double, hops->len); /* the time of each hop that gets no rows */
     for (guint i = 0; i < hops->len; i++)
-        g_ptr_array_add(shown, &g_array_index(hops, StoryHop, i));
-
-    g_ptr_array_sort(shown, longest_first);
-    if (hops->len > HOPS_MOST)
-        g_ptr_array_set_size(shown, HOPS_MOST);
-    g_ptr_array_sort(shown, by_address);
+        omitted[i] = (double)hop_time(&g_array_index(hops, StoryHop, i));
+    for (int i = 0; i < HOPS_MOST; i++)
+        (void)late_largest_take(omitted, hops->len);
 
     g_autoptr(Table) table = table_new("");
     table_column(table, 'l', "hop", "");
     table_add_column(table, (TableColumn){ .align = 'l', .is_prose = true }, "component");
     table_column(table, 'r', "time", "");
     table_set_labels(table, 2);
-    for (guint i = 0; i < shown->len; i++)
-        hop_rows_add(table, why, shown->pdata[i]);
+    for (guint i = 0; i < hops->len; i++)
+        if (omitted[i] == 0)
+            hop_rows_add(table, why, &g_array_index(hops, StoryHop, i));
     if (!table_rows(table))
         return;
 
     document_table(document, "Where the time went", g_steal_pointer(&table));
-    if (shown->len < hops->len)
-        document_paragraph(document, "These are the %u slowest of %u hops; --format json lists all.", shown->len,
+    if (hops->len > HOPS_MOST)
+        document_paragraph(document, "These are the %d slowest of %u hops; --format json lists all.", HOPS_MOST,
                            hops->len);
 }
 

@@ -41,8 +41,8 @@ void why_places_add(Document *document, const Why *why);
 /* why_text.c: the note that the screen shows only one sweep point. */
 void why_sweep_note_add(Document *document, const Plan *plan);
 
-/* Returns the sentence that changes were tried on only some runs. */
-char *why_first_runs_text(guint count, guint total);
+/* why_text.c: the sentence that changes were tried on only some runs, if that is so. */
+void why_first_runs_add(Document *document, guint count, guint total);
 
 /* why_causes.c: the table of the suspects; the settings that explain misses; notes on the trials that were too large. */
 void why_causes_add(Document *document, const Why *why, const WhyRun *run);

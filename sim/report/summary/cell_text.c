@@ -115,6 +115,15 @@ const char *cell_interval_heading(const Samples *samples)
 
 /* ---- values ---- */
 
+void table_explain_symbols(Table *table, guint marks)
+{
+    for (SummaryMark mark = 0; mark < MARK_COUNT; mark++) {
+        const char *symbol = summary_symbols(marks & 1U << mark);
+        if (*symbol)
+            table_note(table, symbol, "%s", mark_meaning(mark));
+    }
+}
+
 CellText cell_text(const Samples *samples, guint variant, guint point, const char *metric, Scale scale)
 {
     JudgedCell cell = cell_as_shown(samples, variant, point, metric);

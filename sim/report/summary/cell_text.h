@@ -14,5 +14,8 @@ char *cell_heading(const Samples *samples, const char *metric, Scale scale);
  * (marks_of_row()) are left out. */
 CellText cell_text(const Samples *samples, guint variant, guint point, const char *metric, Scale scale);
 
+/* Adds a note for each of these marks that has a symbol. */
+void table_explain_symbols(Table *table, guint marks);
+
 /* The heading of the intervals of cell_text(), which are ranges with few runs. */
 const char *cell_interval_heading(const Samples *samples);
