@@ -21,6 +21,7 @@ static void setup_free(gpointer data)
     g_hash_table_unref(setup->runs);
     g_clear_pointer(&setup->evidence, g_hash_table_unref);
     edited_free(setup->edited);
+    g_clear_pointer(&setup->lines, g_array_unref);
     ini_free(setup->keys);
     g_free(setup->text);
     g_free(setup);
@@ -43,21 +44,8 @@ G_DEFINE_AUTOPTR_CLEANUP_FUNC(Contender, contender_free)
 
 static void add_edits(GArray *edits, const Ini *keys)
 {
-    for (guint i = 0; i < keys->sections->len; i++) {
-        const Section *section = keys->sections->pdata[i];
-        for (guint k = 0; k < section->entries->len; k++) {
-            const Entry *entry = &g_array_index(section->entries, Entry, k);
-            Edit edit = { .section = section->kind, .name = section->name, .key = entry->key, .value = entry->value };
-            g_array_append_val(edits, edit);
-        }
-    }
-}
-
-GArray *setup_lines(const Setup *setup)
-{
-    GArray *lines = g_array_new(FALSE, FALSE, sizeof(Edit));
-    add_edits(lines, setup->keys);
-    return lines;
+    g_autoptr(GArray) lines = sections_lines(keys);
+    g_array_append_vals(edits, lines->data, lines->len);
 }
 
 /* Returns the scenario of a contender.  `keys` is NULL for a variant of the user; `workload` may be NULL. */
@@ -70,10 +58,8 @@ static Edited *edited_with(const Contender *contender, const Ini *keys, const In
         g_array_append_val(edits, ((Edit){ .section = "scenario", .key = "warmup", .value = warmup->value }));
     if (scale_needs_node_rows(contender->scale))
         g_array_append_val(edits, ((Edit){ .section = "record", .key = "nodes", .value = "yes" }));
-    if (keys)
-        add_edits(edits, keys);
-    if (workload)
-        add_edits(edits, workload);
+    add_edits(edits, keys);
+    add_edits(edits, workload);
 
     const Plan *plan = keys ? question->base : question->written;
     return plan_edit(plan, contender->variant, 0, (const Edit *)(void *)edits->data, edits->len);
@@ -103,16 +89,14 @@ static bool drop_idle_keys(Ini *keys, const Edited *edited)
 static Ini *own_keys(const Contender *contender, const Ini *setting)
 {
     Ini *keys = ini_new();
-    for (guint i = 0; i < setting->sections->len; i++) {
-        const Section *section = setting->sections->pdata[i];
-        for (guint k = 0; k < section->entries->len; k++) {
-            const Entry *entry = &g_array_index(section->entries, Entry, k);
-            const Entry *common = ini_entry(contender->question->common, section->kind, section->name, entry->key);
-            bool of_runs = settings_change_runs(section->kind, entry->key);
-            bool of_search = strcmp(section->kind, "record") == 0 && strcmp(entry->key, "nodes") == 0;
-            if (of_runs && !of_search && (!common || strcmp(common->value, entry->value) != 0))
-                sections_set(keys, section->kind, section->name, entry->key, entry->value);
-        }
+    g_autoptr(GArray) lines = sections_lines(setting);
+    for (guint i = 0; i < lines->len; i++) {
+        const Edit *line = &g_array_index(lines, Edit, i);
+        const Entry *common = ini_entry(contender->question->common, line->section, line->name, line->key);
+        bool of_runs = settings_change_runs(line->section, line->key);
+        bool of_search = strcmp(line->section, "record") == 0 && strcmp(line->key, "nodes") == 0;
+        if (of_runs && !of_search && (!common || strcmp(common->value, line->value) != 0))
+            sections_set(keys, line->section, line->name, line->key, line->value);
     }
     return keys;
 }
@@ -145,6 +129,7 @@ static Setup *setup_new(const Contender *contender, const Picks *picks)
     GString *text = g_string_new("");
     sections_write_keys(text, setup->keys, NULL);
     setup->text = g_string_free(text, FALSE);
+    setup->lines = sections_lines(setup->keys);
     return setup;
 }
 

@@ -6,7 +6,7 @@
 #pragma once
 #include "analysis/choose/families.h"
 #include "analysis/choose/scale.h"
-#include "scenario/edit.h"
+#include "scenario/advice.h"
 
 enum { MAX_DIMENSIONS = 32 };
 
@@ -27,6 +27,7 @@ typedef struct {
 /* A setting as a scenario.  Picks that differ only in keys without an effect share it. */
 typedef struct Setup {
     Ini *keys;                         /* what it adds to the common sections */
+    GArray *lines;                     /* the same as an array of Edit; NULL for a longer stream */
     char *text;                        /* the same as text, which tells it from the other settings of its contender */
     Edited *edited;                    /* edited->scenario is NULL if the keys do not fit the question */
     double packets;                    /* of all publications */
@@ -60,9 +61,6 @@ Setup *contender_setup(Contender *contender, const Picks *picks);
 /* Returns the same setting with Question.measurable or Question.longer; `setup` owns it.  Returns NULL if there is no
  * such stream, if it does not fit the setting, or if `setup` has a longer stream itself. */
 Setup *contender_longer(const Contender *contender, Setup *setup, const LongerStream *stream);
-
-/* Returns Setup.keys as an array of Edit.  Free it. */
-GArray *setup_lines(const Setup *setup);
 
 /* ---- values.c ---- */
 

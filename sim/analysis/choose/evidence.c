@@ -21,10 +21,9 @@ bool evidence_read(const Contender *contender, const Setup *setup, const GPtrArr
         return true;
 
     const Question *question = contender->question;
-    g_autoptr(GArray) lines = setup_lines(setup);
     TrialRuns trials = { contender->family ? question->base : question->written, contender->variant, 0, replications,
                          results->len };
-    *samples = trial_samples_new(&trials, &(TrialVariant){ lines, setup->edited->scenario, results }, 1, error);
+    *samples = trial_samples_new(&trials, &(TrialVariant){ setup->lines, setup->edited->scenario, results }, 1, error);
     if (*samples)
         expectation_look_up(question->base, *samples);
     return *samples != NULL;

@@ -61,8 +61,8 @@ typedef struct {
 /* Appends the sections as the text of a scenario.  `relocation` may be NULL. */
 void sections_write(GString *out, const Ini *sections, Relocation *relocation);
 
-/* Likewise, but as the lines of a section [variant], such as "protocol.fanout = 4". */
-void sections_write_keys(GString *out, const Ini *sections, Relocation *relocation);
+/* Returns an array of Edit, one for each key; `sections` owns the texts, and may be NULL.  Free the array. */
+GArray *sections_lines(const Ini *sections);
 
-/* Returns the name of a key as a [variant] writes it.  Free it. */
-char *sections_path(const Section *section, const Entry *entry);
+/* Appends the sections as the lines of a section [variant], such as "protocol.fanout = 4". */
+void sections_write_keys(GString *out, const Ini *sections, Relocation *relocation);

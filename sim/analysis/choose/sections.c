@@ -6,6 +6,7 @@
 #include "core/path.h"
 #include "core/spelling.h"
 #include "analysis/choose/question.h"
+#include "scenario/advice.h"
 
 #define COPIES "inputs" /* directory for input files whose path cannot be written in a scenario */
 #define SYNTAX_CHARACTERS ",()=;#\"\n\r"
@@ -105,19 +106,24 @@ void sections_write(GString *out, const Ini *sections, Relocation *relocation)
     }
 }
 
-char *sections_path(const Section *section, const Entry *entry)
+GArray *sections_lines(const Ini *sections)
 {
-    return g_strdelimit(g_strconcat(section->title, ".", entry->key, NULL), " ", '.');
+    GArray *lines = g_array_new(FALSE, FALSE, sizeof(Edit));
+    for (guint i = 0; sections && i < sections->sections->len; i++) {
+        const Section *section = sections->sections->pdata[i];
+        for (guint k = 0; k < section->entries->len; k++) {
+            Edit line = { section->kind, section->name, entry_at(section, k)->key, entry_at(section, k)->value, false };
+            g_array_append_val(lines, line);
+        }
+    }
+    return lines;
 }
 
 void sections_write_keys(GString *out, const Ini *sections, Relocation *relocation)
 {
-    for (guint i = 0; i < sections->sections->len; i++) {
-        const Section *section = sections->sections->pdata[i];
-        for (guint k = 0; k < section->entries->len; k++) {
-            const Entry *entry = &g_array_index(section->entries, Entry, k);
-            g_autofree char *path = sections_path(section, entry);
-            write_line(out, path, entry->value, relocation);
-        }
+    g_autoptr(GArray) lines = sections_lines(sections);
+    for (guint i = 0; i < lines->len; i++) {
+        g_autofree char *path = advice_path(&g_array_index(lines, Edit, i));
+        write_line(out, path, g_array_index(lines, Edit, i).value, relocation);
     }
 }

@@ -340,16 +340,12 @@ Document *choice_screen(const Choice *choice)
 
 /* ---- JSON ---- */
 
-static void add_keys(JsonBuilder *json, const Ini *keys)
+static void add_keys(JsonBuilder *json, const GArray *lines)
 {
     json_add(json, "keys: {");
-    for (guint i = 0; keys && i < keys->sections->len; i++) {
-        const Section *section = keys->sections->pdata[i];
-        for (guint k = 0; k < section->entries->len; k++) {
-            const Entry *entry = &g_array_index(section->entries, Entry, k);
-            g_autofree char *path = sections_path(section, entry);
-            json_add(json, "%k %s", path, entry->value);
-        }
+    for (guint i = 0; lines && i < lines->len; i++) {
+        g_autofree char *path = advice_path(&g_array_index(lines, Edit, i));
+        json_add(json, "%k %s", path, g_array_index(lines, Edit, i).value);
     }
     json_add(json, "}");
 }
@@ -362,7 +358,7 @@ static void add_standing(JsonBuilder *json, const Choice *choice, const Standing
     const GPtrArray *goals = choice->question->base->expects;
     json_add(json, "{ family: %s, verdict: %s", standing->contender->name,
              standing->is_too_close ? "close" : verdicts[standing->verdict]);
-    add_keys(json, standing->setup ? standing->setup->keys : NULL);
+    add_keys(json, standing->setup ? standing->setup->lines : NULL);
     json_add(json, "cost: %f", standing_mean(standing, choice->metric));
     for (size_t i = 0; i < G_N_ELEMENTS(means); i++)
         json_add(json, "%k %f", means[i], standing_mean(standing, means[i]));
