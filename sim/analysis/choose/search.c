@@ -13,6 +13,7 @@
 #include <math.h>
 #include <string.h>
 
+#include "analysis/known_mean.h"
 #include "core/compare.h"
 
 enum { PASSES = 3, TRAIL_MOST = 32, SEEDS_MOST = SEARCH_SEEDS + SEARCH_CONFIRMATIONS };
@@ -85,19 +86,16 @@ static Score score_in(Descent *search, Setup *setup, const uint32_t *seeds, guin
         runs[i] = run_of(search, setup, seeds[i]);
 
     Score score = { goals_shortfall(search->goals, runs, count), 0 };
-    guint costs = 0;
+    KnownMean cost = { 0 };
     for (guint i = 0; i < count; i++) {
-        if (!isnan(runs[i]->cost)) {
-            score.cost += runs[i]->cost;
-            costs++;
-        }
+        known_mean_add(&cost, runs[i]->cost);
         if (search->seed_count > SEARCH_SEEDS)
             score.shortfall = fmax(score.shortfall, shortfall_of_run(search, runs[i]));
         if (runs[i]->use > 1 && (runs[i]->overloaded || search->needs_headroom))
             score.shortfall = fmax(score.shortfall, log(runs[i]->use));
     }
 
-    score.cost = costs ? score.cost / costs : INFINITY;
+    score.cost = cost.count ? known_mean(cost) : INFINITY;
     return score;
 }
 

@@ -31,6 +31,8 @@ typedef struct {
     uint32_t runs, lacking; /* number of changed runs, and of those without a value */
 } Shift;
 
+typedef enum { SCREEN_NOTHING, SCREEN_PROPORTIONAL, SCREEN_PROMISING } Screening;
+
 /* What a variation does. */
 typedef struct {
     const Variation *variation;
@@ -42,6 +44,7 @@ typedef struct {
     bool doubtful;    /* in the first run, the change is within that variation */
     int sign;
     OrderChange order; /* the strongest of `gaps`; after the screening, only a suspicion */
+    Screening verdict; /* of the test with new seeds */
     uint32_t seeds;    /* number of pairs of runs */
     GArray *gaps;      /* array of Gap: those that are reversed or erased */
     GArray *shifts;    /* array of Shift: first `variant`, then others that move or are in `gaps` */
@@ -100,14 +103,12 @@ static inline const VariedScenario *effect_varied(const Effect *effect)
 /* Returns the Gaps between the variants as written.  NULL if runs are missing. */
 GArray *effect_gaps(const Sensitivity *sensitivity, Runs *runs);
 
-typedef enum { SCREEN_NOTHING, SCREEN_PROPORTIONAL, SCREEN_PROMISING } Screening;
-
 /* Judges effect->variation by its first runs, which must be done, and sets the other members up to `order`. */
 Screening effect_screen(const Sensitivity *sensitivity, Runs *runs, const GArray *gaps, Effect *effect);
 
-/* Tests a promising effect with new seeds, and sets *verdict.  Returns false if runs are missing; call it again when
+/* Tests a promising effect with new seeds, and sets its verdict.  Returns false if runs are missing; call it again when
  * they are done. */
-bool effect_confirm(const Sensitivity *sensitivity, Runs *runs, const GArray *gaps, Effect *effect, Screening *verdict);
+bool effect_confirm(const Sensitivity *sensitivity, Runs *runs, const GArray *gaps, Effect *effect);
 void effect_clear(Effect *effect);
 
 /* Sets sensitivity->present and the Shifts of all found effects from the same seeds, so that a variant has one value as

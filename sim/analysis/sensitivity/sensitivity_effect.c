@@ -360,7 +360,7 @@ static bool require_gaps(Runs *runs, const Effect *effect)
     return is_new;
 }
 
-bool effect_confirm(const Sensitivity *sensitivity, Runs *runs, const GArray *gaps, Effect *effect, Screening *verdict)
+bool effect_confirm(const Sensitivity *sensitivity, Runs *runs, const GArray *gaps, Effect *effect)
 {
     for (effect->seeds = NEW_SEEDS_FEW;; effect->seeds = NEW_SEEDS_MOST) {
         bool last = effect->seeds == NEW_SEEDS_MOST;
@@ -373,7 +373,7 @@ bool effect_confirm(const Sensitivity *sensitivity, Runs *runs, const GArray *ga
         bool shown =
             test.p < (effect->doubtful ? ALPHA_DOUBTFUL : ALPHA) / LOOKS / MAX(sensitivity->tested, SENSITIVITY_TESTED);
         bool is_small = effect->sign * test.mean < 1;
-        *verdict = SCREEN_NOTHING;
+        effect->verdict = SCREEN_NOTHING;
         if ((is_small && !effect->may_reverse) || effect->sign * test.mean <= 0 || test.p > FUTILITY_P ||
             (last && !shown))
             return true;
@@ -400,7 +400,7 @@ bool effect_confirm(const Sensitivity *sensitivity, Runs *runs, const GArray *ga
         bool plain = effect->order == ORDER_KEPT && !shift.lacking &&
                      is_proportional(effect->variation, effect->variant,
                                      measure_is_share(sensitivity->metrics[effect->metric]), shift.before, shift.after);
-        *verdict = plain ? SCREEN_PROPORTIONAL : SCREEN_PROMISING;
+        effect->verdict = plain ? SCREEN_PROPORTIONAL : SCREEN_PROMISING;
         return true;
     }
 }

@@ -3,6 +3,7 @@
 
 #include <math.h>
 
+#include "analysis/known_mean.h"
 #include "analysis/replay.h"
 #include "core/metric_text.h"
 #include "experiment/workers/budget.h"
@@ -165,20 +166,6 @@ static const char *ratio_of(const ShortfallRow *row, guint sender)
     return account_metric(WORK_COMPLETED, row->senders->pdata[sender]);
 }
 
-/* The mean of those values that are not NaN. */
-static double known_mean(const double *values, guint count)
-{
-    double sum = 0;
-    guint known = 0;
-    for (guint i = 0; i < count; i++) {
-        if (!isnan(values[i])) {
-            sum += values[i];
-            known++;
-        }
-    }
-    return known ? sum / known : NAN;
-}
-
 /* Lists the trials of a row, and keeps as many of its runs as `affordable` simulations allow.  The unchanged runs are
  * stored, so only they have their result. */
 static void trials_plan(const Shortfall *shortfall, ShortfallRow *row, double affordable)
@@ -192,12 +179,12 @@ static void trials_plan(const Shortfall *shortfall, ShortfallRow *row, double af
     g_array_set_size(row->replications, runs);
 
     double *completed = trial_add(row, NULL, 0)->completed;
-    g_autofree double *shares = g_new(double, runs);
     for (guint s = 0; s < row->senders->len; s++) {
+        KnownMean share = { 0 };
         for (guint r = 0; r < runs; r++)
-            shares[r] =
-                stored_value(shortfall->samples, row, ratio_of(row, s), g_array_index(row->replications, uint32_t, r));
-        completed[s] = known_mean(shares, runs);
+            known_mean_add(&share, stored_value(shortfall->samples, row, ratio_of(row, s),
+                                                g_array_index(row->replications, uint32_t, r)));
+        completed[s] = known_mean(share);
     }
 
     for (guint i = 0; i < removals->len; i++)
@@ -219,11 +206,11 @@ static void results_take(const ShortfallRow *row, const Trial *list, guint runs,
         if (list[r].problem)
             trial->problem = g_strdup(list[r].problem->message);
 
-    g_autofree double *shares = g_new(double, runs);
     for (guint s = 0; s < row->senders->len; s++) {
+        KnownMean share = { 0 };
         for (guint r = 0; r < runs; r++)
-            shares[r] = list[r].result ? result_metric(list[r].result, ratio_of(row, s)) : NAN;
-        trial->completed[s] = known_mean(shares, runs);
+            known_mean_add(&share, list[r].result ? result_metric(list[r].result, ratio_of(row, s)) : NAN);
+        trial->completed[s] = known_mean(share);
     }
 }
 
