@@ -33,8 +33,9 @@ double burden_drawn_seconds(const Scenario *scenario);
 /* Estimates the number of failures and repairs that a run plans, and keeps the section with the most in *largest. */
 double burden_changes(const Scenario *scenario, const RunSize *run, Burden *largest);
 
-/* Estimates the events of timers and failures that are not messages of the protocol or the overlay. */
-double burden_other_events(const Scenario *scenario, const RunSize *run);
+/* Estimates the events of timers and failures that are not messages of the protocol or the overlay, and keeps the
+ * short period with the most events in *shortest. */
+double burden_other_events(const Scenario *scenario, const RunSize *run, Burden *shortest);
 
 RunSize estimate_size(const Scenario *scenario);
 

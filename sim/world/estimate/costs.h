@@ -25,14 +25,28 @@ const MessageCost *message_cost(const Variant *kind, const void *config);
 
 /* The time that a protocol needs for the lists of stored publications in its periodic messages. */
 typedef struct {
-    const Protocol *protocol;
-    const char *key;   /* it limits the length of a list */
+    const char *key;   /* it limits the length of a list; NULL: the protocol sends none */
     double common_ns;  /* for each entry that the receiver has too */
     double missing_ns; /* for each other entry */
     double choice_ns;  /* for each missing packet, whenever a node chooses one to request */
 } ListCost;
 
-const ListCost *list_cost(const Variant *kind); /* NULL if the protocol sends no lists */
+/* What only some protocols do.  For the others, all is 0. */
+typedef struct {
+    const Protocol *protocol;
+    ListCost lists;
+    double store_ns;         /* for storing one delivery, if it does so only with TRAIT_CATCHES_UP */
+    double straggler_chance; /* per crashed node, that a survivor lacks a stored publication after the first try */
+    bool sends_payload_once; /* the other messages of Protocol.copies() are small */
+
+    /* Estimates how many publications one message stands for; each of them has the cost. */
+    double (*batch_size)(const void *config, const RunSize *run);
+
+    /* Estimates for how long it still sends after the last publication.  This decides the tries of drain = auto. */
+    double (*drain_seconds)(const void *config, const RunSize *run);
+} SpecialWork;
+
+const SpecialWork *special_work(const Scenario *scenario);
 
 /* The time that a communication model needs to carry the messages of a protocol. */
 typedef struct {
@@ -53,24 +67,8 @@ double ranking_cost_ns(const Scenario *scenario, double links);
 /* Estimates in how many pieces a connection sends a message of this size, bytes. */
 double connection_pieces(double size);
 
-/* Returns the time for storing one delivery, in a protocol that does so only with TRAIT_CATCHES_UP; ns. */
-double store_cost_ns(const Variant *kind);
-
-/* True if a node gets the payload only once; the other messages of Protocol.copies() are small. */
-bool sends_payload_once(const Variant *kind);
-
-/* Returns the probability per crashed node that a survivor lacks a stored publication at the end of the first try. */
-double straggler_chance(const Variant *kind);
-
 /* True if a section of a model takes its plan from a second run without the failures. */
 bool is_closed_loop(const Scenario *scenario, const Part *section);
 
 /* Returns the time for the messages of one join and one leave of a member, ns. */
 double session_cost_ns(const Variant *kind, const void *config);
-
-/* Estimates how many publications one message stands for; each of them has the cost. */
-double message_batch_size(const Variant *kind, const void *config, const RunSize *run);
-
-/* Estimates for how long a protocol that lets publications wait still sends after the last one; else returns 0.  With
- * drain = auto, this decides how often a run is tried. */
-double needed_drain_seconds(const Variant *kind, const void *config, const RunSize *run);
