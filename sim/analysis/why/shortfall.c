@@ -214,18 +214,13 @@ static void results_take(const ShortfallRow *row, const Trial *list, guint runs,
     }
 }
 
-typedef struct {
-    const Shortfall *shortfall;
-    Trials *trials;
-    WhyBudget budget;
-} Runner;
-
-static bool trial_run(Runner *runner, const ShortfallRow *row, ShortfallTrial *trial, GError **error)
+static bool trial_run(const Shortfall *shortfall, const ShortfallRow *row, ShortfallTrial *trial, Trials *trials,
+                      WhyBudget *budget, GError **error)
 {
-    const Plan *plan = runner->shortfall->plan;
+    const Plan *plan = shortfall->plan;
     guint runs = row->replications->len;
-    uint64_t events = (uint64_t)shortfall_count(runner->shortfall, row, "events", NULL);
-    if (!budget_forced && (double)events * runs > why_budget_left(&runner->budget, events)) {
+    uint64_t events = (uint64_t)shortfall_count(shortfall, row, "events", NULL);
+    if (!budget_forced && (double)events * runs > why_budget_left(budget, events)) {
         trial->problem = g_strdup("too large without --force");
         return true;
     }
@@ -245,10 +240,10 @@ static bool trial_run(Runner *runner, const ShortfallRow *row, ShortfallTrial *t
         list[r] = (Trial){ edited->scenario, seed, .recording.budget = limit, .work = replay_metrics };
     }
 
-    bool done = trials_run(runner->trials, list, runs, error);
+    bool done = trials_run(trials, list, runs, error);
     results_take(row, list, runs, trial);
     for (guint r = 0; r < runs; r++) {
-        why_budget_charge(&runner->budget, &list[r]);
+        why_budget_charge(budget, &list[r]);
         trial_clear(&list[r]);
     }
     return done;
@@ -258,16 +253,16 @@ bool shortfall_try(Shortfall *shortfall, Trials *trials, GError **error)
 {
     const Plan *plan = shortfall->plan;
     uint64_t study_runs = (uint64_t)plan->variant_count * plan->point_count * plan->replications;
-    Runner runner = { shortfall, trials, { .study_runs = study_runs } };
+    WhyBudget budget = { .study_runs = study_runs };
 
     for (guint i = 0; i < shortfall->rows->len; i++) {
         ShortfallRow *row = &g_array_index(shortfall->rows, ShortfallRow, i);
         double events = shortfall_count(shortfall, row, "events", NULL);
-        double left = why_budget_left(budget_forced ? NULL : &runner.budget, (uint64_t)events);
+        double left = why_budget_left(budget_forced ? NULL : &budget, (uint64_t)events);
         trials_plan(shortfall, row, left / (shortfall->rows->len - i) / fmax(events, 1));
 
         for (guint t = 1; t < row->trials->len; t++)
-            if (!trial_run(&runner, row, &g_array_index(row->trials, ShortfallTrial, t), error))
+            if (!trial_run(shortfall, row, &g_array_index(row->trials, ShortfallTrial, t), trials, &budget, error))
                 return false;
     }
     return true;
