@@ -4,7 +4,7 @@
 
 #include "core/compare.h"
 #include "report/format/json.h"
-#include "analysis/why/why_late.h"
+#include "analysis/why/why_text.h"
 
 static double ms(SimTime time)
 {

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-#include "analysis/why/why_late.h"
+/* What `why` says about the time of deliveries, as text and as JSON. */
+#include "analysis/why/why_text.h"
 
 #include <math.h>
 #include <string.h>

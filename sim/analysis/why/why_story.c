@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Tells what happened between one publication and one node. */
-#include "analysis/why/why_late.h"
+#include "analysis/why/why_text.h"
 #include "core/duration.h"
 #include "report/format/layout.h"
 

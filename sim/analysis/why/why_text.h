@@ -3,7 +3,7 @@
  *
  * A miss is an expected delivery that was late or did not happen.  A suspect, or "disturbance" in JSON, is a possible
  * cause that is tested by repeating the run without it.  A culprit is a node or link to which misses are attributed.
- * The story describes one publication at one node. */
+ * The story describes one publication at one node.  A part is a component of the latency, such as propagation. */
 #pragma once
 #include "analysis/why/miss_table.h"
 
@@ -51,6 +51,30 @@ void why_untried_add(Document *document, const Why *why);
 
 /* why_story.c: the example, or what happened at the node of the question. */
 void why_story_add(Document *document, const Why *why, const WhyRun *run);
+
+/* ---- why_late.c: the time of deliveries ---- */
+
+/* Returns, for example, "upload queue". */
+const char *why_part_words(TimePart part);
+
+/* Says where a copy has waited, as in "in the upload queue of node 2".  Free it. */
+char *why_wait_text(const Why *why, TimePart part, NodeId node);
+
+/* Names the causes of Why.late, as in "the uplink of node 2"; NULL if there are none.  Free it. */
+char *why_causes_text(const Why *why);
+
+/* Adds the parts of the latency, and the causes of the slowest deliveries.  Why.late must not be NULL. */
+void why_late_add(Document *document, const Why *why, const WhyRun *run);
+
+/* Adds a paragraph for each of Why.miss_causes. */
+void why_miss_causes_add(Document *document, const Why *why, const WhyRun *run);
+
+/* Adds a table with the times of the story's hops. */
+void why_hops_add(Document *document, const Why *why);
+
+/* Add the member "late", and the members of the story that tell its time. */
+void why_late_json(JsonBuilder *json, const Why *why);
+void why_hops_json(JsonBuilder *json, const Why *why);
 
 /* ---- the rest ---- */
 
