@@ -2,7 +2,6 @@
 #include "analysis/choose/capacity.h"
 
 #include <math.h>
-#include <string.h>
 
 typedef struct {
     double rate;   /* B/s */
@@ -10,10 +9,8 @@ typedef struct {
     double saving; /* maximum bytes that one omitted delivery saves */
 } Demand;
 
-typedef struct {
-    Demand *links[CUT_KINDS];
-    uint32_t *receivers; /* for each site: those of the current publication */
-} Demands;
+/* The links of one node, and of the site with the same number.  All uplinks together have the number 0. */
+typedef Demand Links[CUT_KINDS];
 
 /* Adds bytes that must cross a link.  `deliveries` is the number of deliveries that depend on them. */
 static void demand_add(Demand *demand, double bytes, uint32_t deliveries)
@@ -24,61 +21,58 @@ static void demand_add(Demand *demand, double bytes, uint32_t deliveries)
     demand->saving = fmax(demand->saving, bytes / deliveries);
 }
 
-static void set_rates(Demands *demands, const Preview *preview)
+static void set_rates(Links *links, const Preview *preview)
 {
     for (NodeId v = 0; v < preview_nodes(preview); v++) {
         PreviewedSite site = preview_site(preview, v);
-        demands->links[CUT_SOURCE][v].rate = preview_upload(preview, v);
-        demands->links[CUT_ALL_UPLINKS][0].rate += preview_upload(preview, v);
-        demands->links[CUT_DOWNLINK][v].rate = preview_download(preview, v);
-        demands->links[CUT_SITE_UPLINK][site.index].rate = site.upload;
-        demands->links[CUT_SITE_DOWNLINK][site.index].rate = site.download;
+        links[v][CUT_SOURCE].rate = preview_upload(preview, v);
+        links[0][CUT_ALL_UPLINKS].rate += preview_upload(preview, v);
+        links[v][CUT_DOWNLINK].rate = preview_download(preview, v);
+        links[site.index][CUT_SITE_UPLINK].rate = site.upload;
+        links[site.index][CUT_SITE_DOWNLINK].rate = site.download;
     }
 }
 
-static void add_publication(Demands *demands, const Preview *preview, const PreviewedPublication *publication)
+static void add_publication(Links *links, const Preview *preview, const PreviewedPublication *publication)
 {
     double bytes = (double)publication->bytes;
     uint32_t sites = preview_site_count(preview), home = preview_site(preview, publication->source).index,
              receivers = 0;
 
-    memset(demands->receivers, 0, sites * sizeof *demands->receivers);
+    g_autofree uint32_t *in_site = g_new0(uint32_t, sites); /* the receivers */
     for (NodeId v = 0; v < preview_nodes(preview); v++) {
         if (!preview_is_receiver(preview, publication, v))
             continue;
-        demand_add(&demands->links[CUT_DOWNLINK][v], bytes, 1);
-        demands->receivers[preview_site(preview, v).index]++;
+        demand_add(&links[v][CUT_DOWNLINK], bytes, 1);
+        in_site[preview_site(preview, v).index]++;
         receivers++;
     }
 
-    demand_add(&demands->links[CUT_SOURCE][publication->source], bytes, receivers);
-    demand_add(&demands->links[CUT_ALL_UPLINKS][0], bytes * receivers, receivers);
-    demand_add(&demands->links[CUT_SITE_UPLINK][home], bytes, receivers - demands->receivers[home]);
+    demand_add(&links[publication->source][CUT_SOURCE], bytes, receivers);
+    demand_add(&links[0][CUT_ALL_UPLINKS], bytes * receivers, receivers);
+    demand_add(&links[home][CUT_SITE_UPLINK], bytes, receivers - in_site[home]);
     for (uint32_t site = 0; site < sites; site++)
         if (site != home)
-            demand_add(&demands->links[CUT_SITE_DOWNLINK][site], bytes, demands->receivers[site]);
+            demand_add(&links[site][CUT_SITE_DOWNLINK], bytes, in_site[site]);
 }
 
 CutBounds capacity_bounds(const Preview *preview, const bool *selected, double seconds)
 {
     size_t count = MAX(preview_nodes(preview), preview_site_count(preview));
-    g_autofree Demand *links = g_new0(Demand, count * CUT_KINDS);
-    g_autofree uint32_t *receivers = g_new(uint32_t, count);
-    Demands demands = { .receivers = receivers };
-    for (size_t kind = 0; kind < CUT_KINDS; kind++)
-        demands.links[kind] = links + kind * count;
-    set_rates(&demands, preview);
+    g_autofree Links *links = g_new0(Links, count);
+    set_rates(links, preview);
 
     const GArray *publications = preview_publications(preview);
     for (guint i = 0; i < publications->len; i++) {
         const PreviewedPublication *publication = &g_array_index(publications, PreviewedPublication, i);
         if (!selected || selected[publication->workload])
-            add_publication(&demands, preview, publication);
+            add_publication(links, preview, publication);
     }
 
     CutBounds bounds = { { 0 }, { 0 } };
     for (size_t kind = 0; kind < CUT_KINDS; kind++) {
-        for (const Demand *link = demands.links[kind]; link < demands.links[kind] + count; link++) {
+        for (size_t i = 0; i < count; i++) {
+            const Demand *link = &links[i][kind];
             if (link->bytes == 0 || isinf(link->rate))
                 continue;
             double capacity = link->rate * seconds;
