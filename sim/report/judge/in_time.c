@@ -293,9 +293,8 @@ static bool are_ties(const ShareTest *tests, guint count)
 
 static bool omits_cases(const InTime *in_time, RowId row)
 {
-    JudgedCell ratio = cell_judge(in_time->samples, row.variant, row.point, in_time->ratio);
-    Flaw flaw = cell_flaw(ratio, in_time->ratio, FOR_VERDICT);
-    return ratio.missing || (flaw != FLAW_NONE && flaw != FLAW_LOWER_BOUND);
+    Flaw flaw = row_flaw(in_time->samples, row, in_time->ratio, FOR_VERDICT);
+    return flaw != FLAW_NONE && flaw != FLAW_LOWER_BOUND;
 }
 
 /* The shares have the flaws of their delivery ratio.  A row with a lower bound can lose, but not win. */

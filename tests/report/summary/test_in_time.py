@@ -118,6 +118,11 @@ def no_deliveries() -> None:
     equal(lines()[1], "all no receiver - - - not comparable", "a row without receivers has the words of the ratio")
     equal(exported()["rows"][1]["shares"], [None] * 4, "and no shares")
 
+    study(CRASH + "[scenario] worst-window = 2 s; [variant relay]; [variant all] failure.f.nodes = 1..4")
+    shown = text("compare", "out", "--format", "markdown")
+    equal(verdicts(), ["not_comparable"], "the deliveries before the crash of all do not win")
+    check("A marked value" not in shown, "and no note speaks of a mark", shown)
+
     study(CRASH + "[variant relay]; [variant source] failure.f.nodes = 0")
     equal(exported()["rows"][1]["shares"][-1], 0, "a dead source delivers nothing in time")
 
