@@ -169,6 +169,14 @@ static void add_further_table(TableBuilder *builder)
             "A node can miss a publication because it goes down itself. The ratio of the \"nodes that stayed up\" leaves out those that went down after the publication was sent.");
 }
 
+/* A run can lack a metric for some parts, but each part has its messages.  So these have the order of the scenario. */
+static gint by_scenario_order(gconstpointer a, gconstpointer b, gpointer metrics)
+{
+    g_autofree char *one = g_strconcat("messages", *(char *const *)a, NULL);
+    g_autofree char *other = g_strconcat("messages", *(char *const *)b, NULL);
+    return samples_find(metrics, one) - samples_find(metrics, other);
+}
+
 /* Adds a metric for each part of a kind, such as each node set, below the heading `group`; of many parts, only the worst.
  * Returns the number of all parts. */
 static guint add_part_columns(TableBuilder *builder, const char *metric, const char *kind, const char *group)
@@ -184,6 +192,7 @@ static guint add_part_columns(TableBuilder *builder, const char *metric, const c
     }
 
     guint count = suffixes->len;
+    g_ptr_array_sort_with_data(suffixes, by_scenario_order, samples->metrics);
     parts_keep_worst(suffixes, samples, metric, MAX_PARTS);
     for (guint i = 0; i < suffixes->len; i++) {
         g_autofree char *name = g_strconcat(metric, suffixes->pdata[i], NULL);
