@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The legend says that one failure follows another only if some curve has both."""
+"""The legend says that one failure follows another only if some curve has both.  It has no false range."""
 from pathlib import Path
 
 from lab import NETWORK, check, end, text, write
@@ -13,4 +13,9 @@ text("plot", file, "-o", "plots")
 figure = Path("plots/t.svg").read_text(encoding="utf-8")
 check("(early)" in figure and "(late)" in figure and ", then " not in figure,
       "the failures of two cases are alternatives")
+
+for counts, label in ((1, 4), "1 or 4 nodes crash"), ((1, 4, 2), "1-4 nodes crash"):
+    cases = "".join(f"[case c{count}]\nfailure.x.nodes = 1..{count}\n" for count in counts)
+    text("plot", write(f"{len(counts)}.ini", f"{BASE}[failure x]\nkind = crash\nat = 5 s\n{cases}"), "-o", "plots")
+    check(label in Path("plots/t.svg").read_text(encoding="utf-8"), f"cases with {counts} crashes say: {label}")
 end()

@@ -54,12 +54,12 @@ shows 0 'Failure time: 5 s.* node 1 crashes at 5 s' "a caption describes the swe
 { cat chain.ini; printf '%s\n' '[failure l]' 'kind = loss' 'loss = 20 %' 'nodes = 3..4' '[failure a]' 'kind = attack' \
     '[sweep]' 'failure.a.count = 0, 2'; } > amounts.ini
 "$BANYAN" run amounts.ini > amounts.txt 2>&1
-shows 0 '20 % at nodes 3 to 4 from 0 s .*0-2 nodes .*crash at 0 s' "a row without a hit counts" words amounts.txt
+shows 0 '20 % at nodes 3 to 4 from 0 s .*0 or 2 nodes .*crash at 0 s' "a row without a hit counts" words amounts.txt
 
 { cat chain.ini; printf '%s\n' '[failure l]' 'kind = loss' 'loss = 20 %' 'count = 2' '[failure p]' 'kind = pause' \
     'until = 1 s' '[sweep]' 'failure.p.count = 1, 3'; } > counts.ini
 "$BANYAN" run counts.ini > counts.txt 2>&1
-shows 0 '20 % at 2 nodes from 0 s 1-3 nodes freeze' "nodes that stay up are counted too" words counts.txt
+shows 0 '20 % at 2 nodes from 0 s 1 or 3 nodes freeze' "nodes that stay up are counted too" words counts.txt
 
 { cat chain.ini; printf '%s\n' '[failure c]' 'kind = churn' 'session = exponential(2 s)' 'downtime = 2 s' \
     'spare = none'; } > absent.ini

@@ -75,8 +75,8 @@ static bool may_lack_targets(const Description *setup, const Section *section)
 
 /* The mean number of nodes that a failure hits in each of its rows; empty if it is unknown for one of them.  A run
  * stores a number only if the failure took nodes down; otherwise the key `count` (may be NULL) gives it, up to
- * the number of nodes that can be chosen. */
-static Range nodes_hit(const Description *setup, const Section *section, const Param *count)
+ * the number of nodes that can be chosen.  Sets *has_more if there are more than two different numbers. */
+static Range nodes_hit(const Description *setup, const Section *section, const Param *count, bool *has_more)
 {
     g_autofree char *metric = metric_of(section, "nodes");
     guint known_sources = setup_only_source(setup) ? 1 : 0;
@@ -99,6 +99,7 @@ static Range nodes_hit(const Description *setup, const Section *section, const P
 
         if (!stored.count)
             nodes = fmin(nodes, nodes_of_row(setup, i) - (spares_sources(settings, section) ? known_sources : 0));
+        *has_more |= hit.min < hit.max && nodes != hit.min && nodes != hit.max;
         range_add(&hit, nodes);
     }
     return hit;
@@ -111,16 +112,23 @@ static bool add_nodes_hit(Description *setup, const Section *section, const Vari
         if (param->type == PARAM_COUNT && key_is(param, KEY_AMOUNT))
             count = param;
 
-    Range hit = nodes_hit(setup, section, count);
+    bool has_more = false;
+    Range hit = nodes_hit(setup, section, count, &has_more);
     if (isnan(hit.min))
         return false;
 
     Range tenths = { round(10 * hit.min) / 10, round(10 * hit.max) / 10 };
     setup->is_singular = hit.min == 1 && hit.max == 1;
-    if (hit.min == round(hit.min) && hit.max == round(hit.max))
-        phrase_count(setup, may_lack_targets(setup, section) ? "up to " : "", hit, "node");
-    else
+    if (hit.min != round(hit.min) || hit.max != round(hit.max)) {
         phrase_range(setup, "", hit.min < 1 ? hit : tenths, "nodes on average");
+    } else if (may_lack_targets(setup, section)) {
+        phrase_count(setup, "up to ", hit, "node");
+    } else if (has_more || hit.min == hit.max) {
+        phrase_count(setup, "", hit, "node");
+    } else {
+        g_autofree char *fewer = measure_grouped(hit.min), *more = measure_grouped(hit.max);
+        g_string_append_printf(setup->text, "%s or %s" NO_BREAK "nodes", fewer, more);
+    }
     if (g_strcmp0(description_shared(setup, section->title, "nodes"), "all") == 0)
         description_tell(setup, section->title, "nodes");
     if (count)
