@@ -165,7 +165,7 @@ with open("results/s-why/why.svg", encoding="utf-8") as figure:
 text("run", "s.ini", "-o", "page", "--fresh", "--set", "scenario.replications=1")
 text("report", "page")
 with open("page/report.html", encoding="utf-8") as page:
-    check("the late deliveries are due to the uplink of node 2" in page.read(), "the page gives the same reason")
+    check("it waited longest in the upload queue of node 2" in page.read(), "the page gives the same reason")
 text("why", "page")
 check(os.path.exists("page/plots/why.svg"), "results get the picture, too")
 

@@ -244,12 +244,12 @@ char *why_json(const Why *why, const WhyRun *run, const MissTable *table)
 
 static char *page_reason(const Why *why, const Blame *blame, SimTime origin)
 {
+    const Suspect *suspect = blame->suspect == SUSPECT_NONE ? NULL : why_suspect(why, blame->suspect);
     g_autofree char *reason = why_reason(why, blame, origin);
-    g_autofree char *causes = blame->cause == CAUSE_TOO_LATE ? why_causes_text(why) : NULL;
-    bool tried = blame->suspect == SUSPECT_NONE || suspect_is_measured(why_suspect(why, blame->suspect));
-    const char *untried = why->untried->len ? " (not tried: repeated runs that are too large for a page)" : "";
-    return g_strconcat(reason, tried ? "" : " (this was not tried alone)",
-                       causes ? "; the late deliveries are due to " : "", causes ? causes : "", untried, NULL);
+    g_autofree char *delayer = suspect && blame->cause == CAUSE_TOO_LATE ? table_clean(suspect->title) : NULL;
+    return g_strconcat(reason, delayer ? "; it is late due to " : "", delayer ? delayer : "",
+                       suspect && !suspect_is_measured(suspect) ? " (this was not tried alone)" : "",
+                       why->untried->len ? " (not tried: repeated runs that are too large for a page)" : "", NULL);
 }
 
 /* The index of a node among those that a page shows; -1 if it is not shown. */

@@ -44,7 +44,9 @@ static void add_miss(GString *text, const Why *why, const Story *story)
     g_autofree char *reason = why_reason(why, blame, 0);
     bool own = blame->cause == CAUSE_NEVER_SENT;
     bool of_subscription = blame->cause == CAUSE_JOINING || blame->cause == CAUSE_LEFT;
-    if (!story->path->len || own || of_subscription || blame->cause == CAUSE_SOURCE_DOWN) {
+    bool names_link = blame->node == NODE_NONE && blame->from != NODE_NONE;
+    bool has_path = names_link ? path_has_hop(story->path, blame) : story->path->len > 0;
+    if (!has_path || own || of_subscription || blame->cause == CAUSE_SOURCE_DOWN) {
         g_string_append_printf(text, ", because %s.", reason);
         if (own && !story->anyway)
             g_string_append(text, " Without failures and loss, the protocol misses other nodes instead.");
@@ -59,7 +61,7 @@ static void add_miss(GString *text, const Why *why, const Story *story)
     g_string_append(text, story->arrived || story->earlier ? "came along " : "would have come along ");
     add_path(text, why, story->path);
 
-    if (blame->cause == DROP_LOSS && blame->node == NODE_NONE && !story->earlier && path_has_hop(story->path, blame)) {
+    if (blame->cause == DROP_LOSS && names_link && !story->earlier) {
         g_autofree char *from = why_node_name(why, blame->from);
         g_autofree char *to = why_node_name(why, blame->to);
         g_string_append_printf(text, ", but the network lost it between nodes %s and %s.", from, to);

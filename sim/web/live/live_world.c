@@ -274,7 +274,7 @@ static bool spread(const Request *request)
     g_autoptr(GPtrArray) results = plan ? run_all(plan, true, request->error) : NULL;
     if (!results) return false;
     for (guint i = 0; i < results->len; i++) {
-        WhyQuestion question = { NODE_NONE, PUBLICATION_NONE, .each = true };
+        WhyQuestion question = { NODE_NONE, PUBLICATION_NONE, .each = true, .scope = WHY_BLAME };
         bool missed = result_metric(results->pdata[i], "delivery_ratio") < 1;
         const GArray *lengths = ((const RunResult *)results->pdata[i])->run_lengths;
         if (lengths->len) plan_remember_drain(plan, i, 0, g_array_index(lengths, RunLengthRow, 0).drain);

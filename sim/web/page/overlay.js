@@ -249,7 +249,7 @@ class Overlay {
         const { parent, reason, reasons } = this.why, way = [node];
         while (parent[way[0]] >= 0 && way.length <= this.nodes) way.unshift(parent[way[0]]);
         const names = way.map((n) => this.name(n)), shown = way.length > 9 ? [...names.slice(0, 3), "…", ...names.slice(-3)] : names;
-        return [`because ${reasons[reason[node]]}`, ...way[0] === this.source ? [`path without failures: ${shown.join(" → ")}`] : []];
+        return [`because ${reasons[reason[node]]}`, ...way[0] === this.source ? [`path: ${shown.join(" → ")}`] : []];
     }
     draw() {
         if (!this.at || !this.px) return;

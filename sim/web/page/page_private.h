@@ -111,7 +111,7 @@ void page_why(JsonBuilder *json, PageWhy *state, gint64 id, const Picture *pictu
  * page_why(), whose runs it need not repeat. */
 PlotMaker page_why_figure;
 
-/* Adds the table of that figure, and an example, under the same conditions. */
+/* Adds the table of that figure, that on restarted nodes, and an example, if the runs can be repeated. */
 void page_why_add_causes(PageWhy *state, Document *document);
 
 /* Names the most frequent cause of each variant in that table. */

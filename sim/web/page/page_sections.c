@@ -176,7 +176,8 @@ static void add_misses(const Page *page)
     guint first = next_table(page);
     page_why_add_causes(page->why, page->document);
     if (introduce_tables(page, passage, first, "attribute"))
-        passage_text(passage, "the missed deliveries to their causes.");
+        passage_text(passage, "the missed deliveries%s to their causes.",
+                     headline_stream_has_misses(page->samples) ? "" : " of nodes that were down");
     if (page->samples->variants->len <= MAX_STATED_VARIANTS)
         page_why_state_causes(page->why, passage);
 

@@ -113,20 +113,29 @@ static void blame_count(Why *why, const Blame *blame)
         suspect->indirect += blame->node == NODE_NONE && blame->from == NODE_NONE;
 }
 
+/* The sender of a node's first copy: in the real run, or else in the trial whose paths are followed. */
+static NodeId parent_of(const Attribution *attribution, uint32_t index, NodeId node)
+{
+    const PublicationTrace *real = tracer_watched(attribution->world, index);
+    const WhyTrial *trial = ablation_reference(attribution->ablation, index, node);
+    if (tracer_holds(real, node))
+        return real->receptions[node].sender;
+    return trial ? trial_receptions(trial, index)[node].sender : NODE_NONE;
+}
+
 /* Attributes and counts the misses of publication `index`. */
 static void count_one(Attribution *attribution, Why *why, Tally *tally, uint32_t index)
 {
     bool each = why->blames && !why->publications;
     why->publications++;
+    for (NodeId v = 0; each && v < why->nodes; v++) {
+        why->blames[v].cause = CAUSES;
+        why->parents[v] = parent_of(attribution, index, v);
+    }
 
     for (NodeId v = 0; v < why->nodes; v++) {
         StoryKind kind = attribution_kind(attribution->world, index, v);
         why->expected += kind == STORY_MISSED || kind == STORY_REACHED;
-        if (each) {
-            const WhyTrial *trial = ablation_reference(attribution->ablation, index, v);
-            why->blames[v].cause = CAUSES;
-            why->parents[v] = trial ? trial_receptions(trial, index)[v].sender : NODE_NONE;
-        }
         if (kind != STORY_MISSED)
             continue;
 
@@ -134,6 +143,8 @@ static void count_one(Attribution *attribution, Why *why, Tally *tally, uint32_t
         Blame blame = attribution_blame(attribution, index, v, &about);
         if (each)
             why->blames[v] = blame;
+        if (each && blame.from != NODE_NONE && blame.from != blame.to)
+            why->parents[blame.to] = blame.from;
         blame_count(why, &blame);
         tally_add(tally, &blame, index, v);
     }

@@ -219,6 +219,15 @@ def overload():
     check("Web" in note and "mesh" not in note, "a note calls a variant by its label, as the tables do", note)
 
 
+def restarts():
+    run_briefly("[network];latency = 10 ms;[overlay];kind = complete;nodes = 8;[protocol];kind = flood;"
+                "[workload w];kind = publish;publications = 6;[failure f];kind = crash;nodes = 3;at = 0.5 s;"
+                "[sweep];failure.f.recover-after = 0.2 s, 3 s")
+    markdown = report("md")
+    check("Why restarted nodes did not catch up" in markdown and "Why deliveries were missed" not in markdown,
+          "a catch-up that fails has its causes without ordinary misses, at the point where it fails", markdown)
+
+
 def users_text():
     label = r"*a* _b_ x^2^ ~c~ [d](e) <i>f</i> $g$ `h` \emph{i} @j | k --l m---n"
     scenario = MULTICAST.replace("[variant mesh]", f"[variant mesh];label = {label}")
@@ -241,5 +250,6 @@ long_exchange()
 fixed_seed()
 exact_results()
 overload()
+restarts()
 users_text()
 end()
