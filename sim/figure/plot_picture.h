@@ -77,8 +77,9 @@ PictureLink *plot_picture_link(const Picture *picture, NodeId a, NodeId b);
 Graph *plot_picture_graph(const Picture *picture);
 
 /* Chooses the publication that pictures of these runs show: of those that all of them have recorded, the one whose
- * reach is nearest to the means, if possible during a failure.  Returns a picture without nodes that names it. */
-Picture *plot_picture_typical(Samples *samples, const gint64 *runs, guint count);
+ * reach is nearest to the means, if possible during a failure.  With `seeks_harm`, a failure in mid-stream gets its
+ * earliest publication with the lowest reach instead.  Returns a picture without nodes that names it. */
+Picture *plot_picture_typical(Samples *samples, const gint64 *runs, guint count, bool seeks_harm);
 
 /* Reads the overlay of a run, and which nodes one publication reached.  Returns NULL if the run recorded no nodes.
  * Shows the publication of the picture `like` if the run has recorded it, and else a typical one.  `like` may be

@@ -90,7 +90,7 @@ static void a_picture_shows_the_typical_publication(void)
     };
     EACH_ROW (row, rows) {
         g_autoptr(Samples) samples = invent(row->results);
-        g_autoptr(Picture) picture = plot_picture_typical(samples, &(gint64){ 1 }, 1);
+        g_autoptr(Picture) picture = plot_picture_typical(samples, &(gint64){ 1 }, 1, false);
         g_assert_cmpint(picture->number, ==, row->number);
     }
 }

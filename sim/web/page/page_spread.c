@@ -10,6 +10,7 @@
  * `late` lists the nodes whose first copy came after the deadline.  `before`: no failure had begun yet.
  * `standby`: the source had taken the stream over.  `unsent`: it was down.
  * `number` names the publication, and `due` is its time in ms.
+ * `caught` has pairs of a node in `down` and the time of the copy that it got nevertheless, ms.
  * `later` of the nodes in `down` crashed after the publication was made.
  * `aside` lists the nodes that are not members; with `unsure`, some of them are members that were cut off.
  * Those that relay the publication have `at` and `by`, too.
@@ -121,6 +122,10 @@ static void add_spread(JsonBuilder *json, const Picture *picture, guint world)
         if (picture->node[i].state == PICTURE_CUT_OFF && !isnan(picture->node[i].arrival)) json_add(json, "%d", i);
     json_add(json, "], down: [");
     add_state(json, picture, PICTURE_DOWN);
+    json_add(json, "], caught: [");
+    for (guint i = 0; i < picture->nodes; i++)
+        if (picture->node[i].state == PICTURE_DOWN && !isnan(picture->node[i].arrival))
+            json_add(json, "[%d, %f]", i, picture->node[i].arrival);
     guint later = 0;
     for (guint i = 0; i < picture->nodes; i++) later += picture->node[i].crashed_later;
     json_add(json, "], later: %d, before: %d, standby: %d, unsure: %d, aside: [", later, picture->before,
@@ -170,7 +175,7 @@ static Picture *typical_at(Samples *samples, guint point)
 {
     g_autofree gint64 *runs = g_new0(gint64, samples->variants->len + 1);
     for (guint v = 0; v < samples->variants->len; v++) runs[v] = plot_recorded_run(samples, v, point, "node");
-    return plot_picture_typical(samples, runs, samples->variants->len);
+    return plot_picture_typical(samples, runs, samples->variants->len, true);
 }
 
 bool page_spreads(JsonBuilder *json, const Page *page)

@@ -145,6 +145,7 @@ function showPanel(panel, line) {
         panel.overlay.listen(ask);
     }
     panel.overlay.show(spread);
+    panel.overlay.caught = new Map(spread.caught);
 }
 function showOverlays() {
     if (!timeline) return;
@@ -181,12 +182,13 @@ function moment(time, over) {
 function ask(node, from) {
     for (const { overlay } of panels) overlay?.highlight(overlay.same(node, from));
     if (node < 0) return tip.hide();
-    const { at, by, down, source } = from;
+    const { at, by, down, source, caught } = from;
     const path = from.path(node);
     const words = [];
     const when = (o) => o.late.includes(o.hover) ? "too late" : o.at[o.hover] < 0 ? "not reached" : `after ${duration(o.at[o.hover])}`;
     const reasons = from.why ? from.story(node) : ["banyan why tells the reason"];
     if (node === source) words.push(down.has(node) ? "the source, which is down" : "publishes");
+    else if (caught.has(node)) words.push("down when it was published", `catches up after ${duration(caught.get(node))}`);
     else if (down.has(node)) words.push("down");
     else if (from.aside.has(node)) words.push(from.asideWords, ...at[node] < 0 ? [] : [`gets a copy ${when(from)}`]);
     else if (from.late.includes(node)) words.push("too late", ...reasons);

@@ -193,10 +193,20 @@ async function deadSource() {
     result(number >= 5 && number === second && counts.startsWith("0 reached"), "the replay shows that the source was down", `${note} ${counts}`);
 }
 
+/* The last node is down from 2.5 s to 6.5 s, and then asks for what it has missed. */
+async function catchUp() {
+    const recovering = CHAIN.replace("kind = tree", "kind = tree\nrepair = grandparent\nrecover = yes");
+    fs.writeFileSync(path.join(directory, "restart.ini"),
+        `${recovering}publications = 15\n[failure f]\nkind = crash\nnodes = 4\nat = 2.5 s\nrecover-after = 4 s\n`);
+    await open(path.join(directory, "restart.ini"));
+    const words = await tooltipOf(4);
+    result(/down when it was published catches up after [\d.]+ s/.test(words), "a node that was down tells when it catches up", words);
+}
+
 (async () => {
     await browser.start(path.join(directory, "profile"));
     try {
-        for (const check of [partition, deadline, overload, senders, racks, wideTables, deadSource]) await check();
+        for (const check of [partition, deadline, overload, senders, racks, wideTables, deadSource, catchUp]) await check();
         const said = await browser.ask("POST", "/se/log", { type: "browser" });
         result(!said.length, "the console is empty", JSON.stringify(said));
     } finally {
