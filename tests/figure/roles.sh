@@ -134,7 +134,7 @@ check "failed nodes are rows, the worst first, and the overlay shows the worst" 
 
 bands() {
     printf '%s\n' "$base" "$tree" '[sweep]' 'overlay.nodes = 20, 40' '[plot p]' 'y = latency_max_ms' |
-        sed 's/^replications = 3/replications = 2/; s/^fraction = 0 %/fraction = 30 %/' > band.ini && run band && plot band &&
+        sed 's/^replications = 3/replications = 5/; s/^fraction = 0 %/fraction = 50 %/' > band.ini && run band && plot band &&
         awk -F '\t' -v top="$(label results/band/plots/data/p ymax)" 'NR > 3 { n++; if ($5 > top) cut = 1; if ($5 > 1.5 * $3) wide = 1 }
             END { exit cut || !wide || !n }' results/band/plots/data/p.tsv
 }
