@@ -68,7 +68,8 @@ def run_group(c, g, sessions, count):
 
     def start(node):
         node.seen, node.grafted, node.request, node.asked = set(), False, None, -NEVER
-        # Taken from Banyan: a restarted node assumes that all its children have grafted.
+        # Taken from Banyan: a restarted node assumes that all its children have grafted, whatever they sent before.
+        node.restarted = clock.now if node.life else -NEVER
         node.branches = {child for child, parent in c.parent.items() if parent == node.name and node.life}
         update(node)
 
@@ -90,7 +91,8 @@ def run_group(c, g, sessions, count):
                 clock.after(S, ask, node, request, owner=node)
 
     def change(node, child, graft, request):
-        (node.branches.add if graft else node.branches.discard)(child)
+        if clock.now - c.links[node.name][child] >= node.restarted:
+            (node.branches.add if graft else node.branches.discard)(child)
         if graft:
             send("control_messages", node, child, confirm, request)
         update(node)

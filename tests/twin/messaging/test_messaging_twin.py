@@ -18,6 +18,8 @@ from zeromq import draw_zmq, model_zmq
 
 FAMILIES = ((draw_rpc, model_rpc), (draw_queue, model_queue), (draw_zmq, model_zmq), (draw_groups, model_groups),
             (draw_replicas, model_replicas))
+SEED = 1207
+RARE = [1348]  # numbers of this seed: a prune is in flight while its receiver restarts
 
 
 def same(a, b):
@@ -31,8 +33,8 @@ def differences(case, model):
             for name, value in model(case, rows).items() if not same(value, stored.get(name))]
 
 
-def compare(seed=1207, count=500 if lab.SLOW else 50, first=0):
-    for number in range(first, first + count):
+def compare(seed=SEED, count=500 if lab.SLOW else 50, first=0):
+    for number in [*range(first, first + count), *(RARE if seed == SEED and not first else [])]:
         draw, model = FAMILIES[number % len(FAMILIES)]
         case = draw(random.Random(f"{seed} {number}"))
         lines = differences(case, model)
