@@ -34,6 +34,20 @@ from = orders
 service-time = 5 s
 """
 
+MOODY = """import os
+import banyan
+
+class Moody(banyan.Protocol):
+    def start(self):
+        assert not os.path.exists("bad-mood"), "in a bad mood"
+
+    def publish(self, message):
+        pass
+
+    def receive(self, sender, message):
+        pass
+"""
+
 # The calls at 4 to 8 s meet the outage.
 CALLS = HOSTS + """[rpc orders]
 server = office
@@ -186,6 +200,14 @@ def another_version():
 
     alter("UPDATE metric SET value = value + 1 WHERE name = 'work_completed'")
     says(2, "differs from the stored run", "and none otherwise", "why", "out", "-j", 1)
+
+    plugin = "--plugin", write("moody.py", MOODY)
+    run(write("s.ini", CALLS + "[protocol]\nkind = moody\n"), "-j", 1, *plugin)
+    alter("UPDATE meta SET value = '2.9.0' WHERE key = 'version'")
+    write("bad-mood", "")
+    said = banyan("why", "out", "-j", 1, *plugin).stderr
+    check("in a bad mood" in said and "differs" not in said and "a rule of" not in said,
+          "a plug-in that fails is the only reason", said)
 
 
 consumer_crashes()
