@@ -18,6 +18,7 @@ check("new random seeds" in said and "allows no miss" not in said, "runs can pro
 said = screen("[scenario] drain = 15 ms; [workload w] interval = 1 ms; [variant slow] [variant fast] "
               f"network.latency = 9 ms; {RATIO} value = 5 %; of = fast; against = slow")
 check(" not proven 10.0 " in said, "the difference of two lower bounds is no lower bound", said)
+check(" exact " not in said, "nor is it exact", said)
 
 file = scenario(FEW + "[overlay] nodes = 9; [failure f] kind = crash; probability = 1 %; [variant chain] "
                 f"[variant ring] overlay.kind = ring; [variant all] overlay.kind = complete; {RATIO} value = 99 %")

@@ -210,14 +210,15 @@ static void judge_load(const Tuning *tuning, Candidate *setting, RowId row)
         setting->state = CANDIDATE_OVERLOADED;
 }
 
-/* A difference is no lower bound if the value that it subtracts is one. */
-static bool is_lower_bound(const Samples *samples, RowId row, const Expect *goal)
+/* A difference that subtracts a lower bound is neither exact nor a lower bound. */
+static void mark_bound(Estimate *value, const Samples *samples, RowId row, const Expect *goal)
 {
-    if (!cell_beside_goal(samples, row.variant, row.point, goal->metric).estimate.cut)
-        return false;
-
     int against = goal->against ? samples_find(samples->variants, goal->against) : -1;
-    return against < 0 || !cell_beside_goal(samples, (guint)against, row.point, goal->metric).estimate.cut;
+    bool subtracts_bound =
+        against >= 0 && cell_beside_goal(samples, (guint)against, row.point, goal->metric).estimate.cut;
+
+    value->cut = !subtracts_bound && cell_beside_goal(samples, row.variant, row.point, goal->metric).estimate.cut;
+    value->exact &= !subtracts_bound;
 }
 
 /* Sets the values of a setting for the goal that decides, from all its runs. */
@@ -226,7 +227,7 @@ static void describe_goal(const Samples *samples, Candidate *setting, RowId row)
     RowVerdict verdict = expectation_in_row(setting->goal, samples, row);
     bool lacks_end = setting->judgement.verdict.lacks_end;
     setting->value = lacks_end ? (Estimate){ .value = NAN, .low = NAN, .high = NAN } : verdict.observed;
-    setting->value.cut = is_lower_bound(samples, row, setting->goal);
+    mark_bound(&setting->value, samples, row, setting->goal);
     setting->in_all_runs = verdict;
 
     const char *metric = verdict.metric;
