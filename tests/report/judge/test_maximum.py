@@ -39,7 +39,7 @@ near(shares["within(110 ms)"]["ci95"], [3 / 11, 3 / 11], "another one is exact")
 split = write("split.ini", "[scenario]; replications = 2; [network]; latency = 5 ms; [overlay]; kind = erdos-renyi; "
                            "nodes = 30; degree = 1.5; [protocol]; kind = flood; [workload w]; kind = publish; "
                            "[sweep]; workload.w.size = 1 kB, 2 kB".replace("; ", "\n"))
-notes = [{line for line in banyan(command, split, "-j", 1).stderr.splitlines() if " of 4 runs" in line}
+notes = [{line for line in banyan(command, split, "-j", 1).stderr.splitlines() if "in all runs the ov" in line}
          for command in ("run", "compare")]
 check(notes[0] and notes[0] == notes[1], "compare repeats that the overlay was not connected", notes)
 end()
