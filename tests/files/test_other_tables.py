@@ -9,6 +9,10 @@ says(2, "table(FILE, name = NUMBER)", "a list of names", "topology", "peers.csv"
 rows = "".join(" ".join(str(20 + (row + column) % 50) for column in range(30)) + "\n" for row in range(40))
 says(2, "more lines than the 30 columns", "a matrix that is not square", "topology", write("delays", rows))
 
+write("links.csv", "source,target,latency_ms\na,b,1\nb,c,2\nc,,3\n")
+says(0, "not a graph links.csv:4: link 3 has an end without a name", "links that only the reader of values takes",
+     "topology", "links.csv")
+
 # Two nodes are down for 3 of their 100 hours.
 write("log.csv", "incident_id,provider,start_timestamp,close_timestamp\nk1,east,2025-03-01 00:00,2025-03-01 01:00\n"
                  "k2,west,2025-03-02 08:00,2025-03-02 09:00\nk3,east,2025-03-03 01:00,2025-03-03 02:00\n")
