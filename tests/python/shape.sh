@@ -68,15 +68,14 @@ sed -i 's/= clustering/= mean_path/' plots.ini
 shows 2 "did you mean 'path_length'" "the name in banyan topology leads to it" one_line "$BANYAN" check plots.ini
 shows 2 'does not support measuring the shape' "not on sockets" "$BANYAN" check cyclon.ini --set scenario.run-on=sockets
 
-python=$(for one in python3 /usr/bin/python3; do "$one" -c 'import networkx' 2> /dev/null && echo "$one" && break; done)
-if [ -z "$python" ]; then
+if ! python3 -c 'import networkx' 2> /dev/null; then
     outcome 0 "# SKIP NetworkX is not installed"
 else
     run crash.ini --set overlay.cache=4 > /dev/null
-    shows 0 '^equal' "equal to NetworkX, after crashes" "$python" "${here:?}/shape.py" out 1e-12
+    shows 0 '^equal' "equal to NetworkX, after crashes" python3 "${here:?}/shape.py" out 1e-12
     run cyclon.ini --set overlay.nodes=1000 --set overlay.bootstrap=ring --set record.series=no > /dev/null
     shows 0 '^equal; [01]\.' "1,000 nodes: within 3 %, and at most twice the clustering of a random graph" \
-        "$python" "$here/shape.py" out 0.03
+        python3 "$here/shape.py" out 0.03
     echo "# $(xargs <<< "${output:?}")"
 fi
 echo "1..${n:?}"

@@ -4,7 +4,6 @@ import contextlib
 import csv
 import json
 import math
-import os
 import re
 import sqlite3
 import sys
@@ -13,8 +12,6 @@ from pathlib import Path
 try:
     import pandas
 except ImportError:
-    if sys.executable != "/usr/bin/python3" and os.path.exists("/usr/bin/python3"):
-        os.execv("/usr/bin/python3", ["/usr/bin/python3", "-B", *sys.argv])
     print("1..0 # SKIP pandas is not installed")
     sys.exit()
 

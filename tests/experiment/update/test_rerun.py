@@ -7,6 +7,7 @@ import signal
 import subprocess
 import sys
 import time
+from importlib.util import find_spec
 from pathlib import Path
 
 from lab import BANYAN, banyan, check, end, equal, query, text, write
@@ -219,9 +220,7 @@ def advice_and_set():
 
 
 def from_python():
-    python = "/usr/bin/python3" if os.path.exists("/usr/bin/python3") else sys.executable
-    probe = "import importlib.util as util; exit(not util.find_spec('pandas'))"
-    if subprocess.run([python, "-c", probe], check=False).returncode:
+    if not find_spec("pandas"):
         check(True, "banyan.run() # SKIP pandas is not installed")
         return
 
@@ -232,7 +231,7 @@ def from_python():
           "    print(len(banyan.run('s.ini', Counted, {'network.loss': losses, 'scenario.replications': 1},\n"
           "                         output='r', table=table)))\n"
           "print(len(banyan.load('r')))\n")
-    done = subprocess.run([python, "-B", "script.py"], capture_output=True, text=True, check=False,
+    done = subprocess.run([sys.executable, "-B", "script.py"], capture_output=True, text=True, check=False,
                           env={**os.environ, "BANYAN": BANYAN, "PYTHONPATH": str(PACKAGE)})
     check(done.stdout.split() == ["6", "9", "3", "3", "3", "9"] and "6 of 9 runs reused" in done.stderr,
           "banyan.run() reuses runs, and returns only those that it asks for", done)

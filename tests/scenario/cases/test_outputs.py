@@ -6,7 +6,6 @@ import re
 import shutil
 import subprocess
 import sys
-from importlib.util import find_spec
 from pathlib import Path
 from statistics import fmean
 
@@ -144,9 +143,8 @@ text("report", "out", "--format=tex")
 check("x\\_1" in read("out/report.tex") and "$x_1" not in read("out/report.tex"), "a label is no markup in LaTeX")
 
 LOAD = "import banyan; print(list(banyan.load('out', '%s', parameters=True)['case'].unique()))"
-PYTHON = sys.executable if find_spec("pandas") else "/usr/bin/python3"
 for name in "runs", "summary":
-    done = subprocess.run([PYTHON, "-B", "-c", LOAD % name], capture_output=True, text=True, check=False,
+    done = subprocess.run([sys.executable, "-B", "-c", LOAD % name], capture_output=True, text=True, check=False,
                           env=os.environ | {"PYTHONPATH": f"{HERE}/../../../sim/python"})
     equal(done.stdout.strip() or done.stderr, str(NAMES), f"the DataFrame '{name}' has them as texts")
 end()
