@@ -304,6 +304,17 @@ char *look_metric_of_runs(const char *text, bool *misses)
     return share ? share : g_steal_pointer(&metric);
 }
 
+char **look_names(const char *text)
+{
+    g_autofree char *inner = NULL;
+    g_autofree char *function = parse_call(text, &inner);
+    if (function && (g_str_equal(function, "runs") || g_strv_contains(look_forms, function)))
+        return look_names(inner);
+
+    bool bars;
+    return look_metrics(text, &bars);
+}
+
 bool look_is_depth(const char *x)
 {
     return g_strcmp0(x, "depth") == 0 && !metric_find(x);

@@ -51,6 +51,9 @@ guint look_misses(const char *text);
 /* Returns the metric of "runs(METRIC)" or "runs(misses(METRIC))", and sets *misses; NULL for other texts.  Free it. */
 char *look_metric_of_runs(const char *text, bool *misses);
 
+/* Returns the metrics and quantities of a list, without bars(), misses(), runs() and forms such as cdf().  Free them. */
+char **look_names(const char *text);
+
 /* True if the key `x`, which may be NULL, asks for the depth of the receivers, and not for a user's metric. */
 bool look_is_depth(const char *x);
 

@@ -110,7 +110,6 @@ void making_set_parts(Making *making);                                 /* sets/e
 void fits_sets(Making *making);
 uint32_t making_set_size(const Making *making, const char *name);       /* UINT32_MAX: only a run can tell */
 double making_set_share(const Making *making, const char *name);        /* of all nodes; an estimate in that case */
-void sets_check_requests(const Plan *plan, Faults *faults);             /* call it for a plan without errors */
 /* Checks that the ids in `nodes` exist among `total` nodes, and that there are enough to draw from. */
 void fits_node_count(const Keys *keys, const char *key, const Nodes *nodes, uint32_t total);
 /* If `nodes` is nodes(NAME), checks that this set exists, and with `needs_nodes` that it is not empty. */
@@ -129,7 +128,7 @@ void expect_resolve(const Ini *file, Expect *given);
 
 /* Only checks a section [plot NAME]; `banyan plot` later reads it from the copy of the scenario in the results. */
 void plot_check(const Section *section, const Plan *plan, Faults *faults);
-void plot_check_charts(const Plan *plan, Faults *faults); /* needs the scenarios of the plan, without errors */
+void plot_check_recorded(const Plan *plan, Faults *faults); /* needs the scenarios of the plan, without errors */
 
 /* Checks a metric of the key `key` of [plot].  `misses`: it stands in misses(). */
 void plot_check_metric(const Keys *keys, const char *key, const char *name, bool misses);

@@ -6,7 +6,6 @@
 #include "scenario/look.h"
 #include "scenario/make.h"
 #include "scenario/metrics.h"
-#include "scenario/own/requested.h"
 #include "scenario/plot_at.h"
 #include "scenario/quantity.h"
 
@@ -18,6 +17,8 @@ typedef struct {
     SimTime from, until;                        /* -1: not set */
     bool transport, caption;
     char *label, *color;                        /* keys of [variant] */
+    char **names;                               /* no key: the metrics of `y` */
+    bool bars;                                  /* no key: `y` has bars() */
 } Config;
 
 const Param plot_params[] = {
@@ -102,11 +103,29 @@ static void check_quantity(const Keys *keys, const char *name)
     keys_fault(keys, "x", "unknown value '%s'%s", name, hint);
 }
 
-/* True if `x` is a distribution such as cdf(latency). */
-static bool is_distribution(const Config *plot)
+/* False if `x` alone says what the figure shows, as cdf(latency) does. */
+static bool draws_y(const Config *plot)
 {
     g_autofree char *inner = NULL, *function = plot->x ? parse_call(plot->x, &inner) : NULL;
-    return function != NULL;
+    return !function && g_strcmp0(plot->x, "overlay") != 0 && g_strcmp0(plot->x, "sequence") != 0;
+}
+
+/* Checks that runs have the values of a metric that the figure needs: over time, for sets, or for sections. */
+static void check_values(const Keys *keys, const char *key, const Config *plot, const char *name)
+{
+    bool in_time = g_strcmp0(plot->x, "time") == 0;
+    g_autofree char *no_series = in_time ? plot_lacks_series(name, plot->names[1] != NULL) : NULL;
+    g_autofree char *of_set = g_strconcat(name, "[nodes.NAME]", NULL);
+    g_autofree char *no_series_of_set = in_time ? plot_lacks_series(of_set, false) : NULL;
+    bool has_sets = !strchr(name, '[') && metric_find(of_set) && !no_series_of_set;
+    bool needs_sets = g_strcmp0(plot->curves, "sets") == 0 || g_strcmp0(plot->panels, "sets") == 0;
+
+    if (no_series)
+        keys_fault(keys, key, "%s", no_series);
+    else if (needs_sets && !has_sets && !(in_time && quantity_is_of_interruption(name)))
+        keys_fault(keys, key, "'%s' has no value for each set of nodes; remove 'sets', or use another metric", name);
+    else if (g_strcmp0(plot->x, "section") == 0 && strchr(name, '['))
+        keys_fault(keys, key, "x = section shows all parts of a metric; remove the brackets from '%s'", name);
 }
 
 /* Checks the key `y`, which names metrics.  If x = time, it can also name other series, such as `available`.  If
@@ -116,8 +135,8 @@ static void check_y(const Keys *keys, const Config *plot)
     enum { MOST = 8 };
     static const char *const colours[] = { "state", "latency", "degree", NULL };
     if (!plot->y || (g_strcmp0(plot->x, "overlay") == 0 && g_strv_contains(colours, plot->y))) return;
-    bool bars, in_time = g_strcmp0(plot->x, "time") == 0;
-    g_auto(GStrv) names = look_metrics(plot->y, &bars);
+    bool in_time = g_strcmp0(plot->x, "time") == 0, drawing = !draws_y(plot);
+    char **names = plot->names;
     guint count = g_strv_length(names);
     guint misses = look_misses(plot->y);
     for (guint i = 0; i < MIN(count, MOST); i++) {
@@ -128,26 +147,21 @@ static void check_y(const Keys *keys, const Config *plot)
         else if (!is_series || of_misses)
             plot_check_metric(keys, "y", is_series ? quantity_series(names[i]).like : names[i], of_misses);
 
-        g_autofree char *no_series = in_time ? plot_lacks_series(names[i]) : NULL;
-        if (no_series)
-            keys_fault(keys, "y", "%s", no_series);
-        if (quorum_find(names[i]) && (g_strcmp0(plot->curves, "sets") == 0 || g_strcmp0(plot->panels, "sets") == 0))
-            keys_fault(keys, "y", "a quorum counts all members together; remove 'sets', or use another metric");
+        if (!drawing && metric_find(names[i])) check_values(keys, "y", plot, names[i]);
         for (guint k = 0; k < i; k++)
             if (g_str_equal(names[k], names[i]) && (misses >> k & 1) == of_misses)
                 keys_fault(keys, "y", "'%s' is listed twice; remove one", names[i]);
     }
-    bool drawing = g_strcmp0(plot->x, "overlay") == 0 || g_strcmp0(plot->x, "sequence") == 0 || is_distribution(plot);
     bool no_rows = drawing || in_time || (plot->x && (strchr(plot->x, ',') || metric_find(plot->x))) ||
                    g_strcmp0(plot->x, "difference") == 0;
     if (!count || count > MOST) keys_fault(keys, "y", "%u metrics are listed; use 1 to %d", count, MOST);
-    else if (bars && no_rows)
+    else if (plot->bars && no_rows)
         keys_conflict(keys, "x", keys, "y", "bars need variant, section or one key of [sweep] as 'x'; remove 'x'");
     else if (count > 1 && drawing) keys_fault(keys, "y", "a list has no effect with x = %s; remove it", plot->x);
     else if (drawing) keys_note(keys, "y", "has no effect with x = %s; remove it%s", plot->x,
                                 strcmp(plot->x, "overlay") == 0 ? ", or use state, latency or degree" : "");
-    else if (bars && (g_strcmp0(keys_value(keys, "x-scale"), "log") == 0 ||
-                      g_strcmp0(keys_value(keys, "y-scale"), "log") == 0))
+    else if (plot->bars && (g_strcmp0(keys_value(keys, "x-scale"), "log") == 0 ||
+                            g_strcmp0(keys_value(keys, "y-scale"), "log") == 0))
         keys_fault(keys, "y", "bars begin at 0, which a logarithmic axis cannot show; remove bars() or the scale");
 }
 
@@ -158,6 +172,8 @@ static void check_x(const Keys *keys, const Config *plot, const Plan *plan)
     };
     if (!plot->x) return;
     g_autofree char *inner = NULL, *function = parse_call(plot->x, &inner);
+    g_autofree char *of_runs = function ? look_metric_of_runs(inner, &(bool){ false }) : NULL;
+    if (of_runs && metric_find(of_runs)) check_values(keys, "x", plot, of_runs);
     if (function && plot_check_runs(keys, function, inner))
         return;
     if (function) {                     /* a distribution such as cdf(latency) */
@@ -183,21 +199,16 @@ static void check_x(const Keys *keys, const Config *plot, const Plan *plan)
     keys_fault(keys, "x", "unknown x axis '%s'%s", plot->x, hint);
 }
 
-/* Runs count only the deliveries by depth, and only for all nodes together. */
+/* Runs count only the deliveries by depth. */
 static void check_depth(const Keys *keys, const Config *plot)
 {
-    static const char *const roles[] = { "curves", "panels" };
-    if (!look_is_depth(plot->x))
+    char **names = plot->names;
+    if (!look_is_depth(plot->x) || !*names)
         return;
 
-    bool bars;
-    g_auto(GStrv) names = look_metrics(plot->y ? plot->y : "delivery_ratio", &bars);
-    if (bars || g_strv_length(names) != 1 || strchr(*names, '[') || !metric_is_reach(metric_find(*names)))
+    if (plot->bars || names[1] || strchr(*names, '[') || !metric_is_reach(metric_find(*names)))
         keys_fault(keys, "y", "'%s' is not supported with x = depth; use delivery_ratio or misses(delivery_ratio)",
                    plot->y);
-    for (size_t i = 0; i < G_N_ELEMENTS(roles); i++)
-        if (g_strcmp0(keys_value(keys, roles[i]), "sets") == 0)
-            keys_fault(keys, roles[i], "x = depth shows all nodes together; remove it");
 }
 
 /* Returns the column, from 1, of a place in the value of a key.  Without a line, the column counts in the value. */
@@ -222,11 +233,9 @@ static void check_formula(const Keys *keys, const Config *plot, const Plan *plan
     if (!formulas)
         keys_fault(keys, "formula", "column %ld: %s", column_of(keys, "formula", plan, offset), error->message);
 
-    bool bars;
-    g_auto(GStrv) names = look_metrics(plot->y ? plot->y : "", &bars);
     g_autofree char *boxed = look_argument(plot->x ? plot->x : "", look_forms[LOOK_BOX]);
-    if (bars || boxed)
-        keys_fault(keys, "formula", "has no effect with %s; remove it", bars ? "bars()" : "box()");
+    if (plot->bars || boxed)
+        keys_fault(keys, "formula", "has no effect with %s; remove it", plot->bars ? "bars()" : "box()");
     else if (!plot->x && !plan->axis_count)
         keys_fault(keys, "formula", "needs an x axis with numbers; set 'x' to depth, time or a metric, or add a [sweep]");
 }
@@ -245,13 +254,6 @@ static void check_part(const Keys *keys, const Config *plot, const Plan *plan)
         keys_conflict(keys, "from", keys, "until", "'until' must be later than 'from'");
 }
 
-/* True if the list `text` contains `word`. */
-static bool lists(const char *text, const char *word)
-{
-    g_auto(GStrv) words = parse_list(text ? text : "");
-    return g_strv_contains((const char *const *)words, word);
-}
-
 static void check_roles(const Keys *keys, const Config *plot, const Plan *plan)
 {
     g_autoptr(GPtrArray) names = g_ptr_array_new();
@@ -259,14 +261,15 @@ static void check_roles(const Keys *keys, const Config *plot, const Plan *plan)
     g_ptr_array_add(names, "sets");
     for (uint32_t i = 0; i < plan->axis_count; i++) g_ptr_array_add(names, plan->axes[i].key);
     g_ptr_array_add(names, NULL);
+    g_auto(GStrv) on_x = parse_list(plot->x ? plot->x : "");
     const char *const roles[][2] = { { "curves", plot->curves }, { "panels", plot->panels } };
     for (size_t i = 0; i < G_N_ELEMENTS(roles); i++) {
         if (!roles[i][1]) continue;
         check_choice(keys, roles[i][0], roles[i][1], (const char *const *)names->pdata);
-        if (strcmp(roles[i][1], "sets") == 0 && g_strcmp0(plot->x, "overlay") == 0)
-            keys_fault(keys, roles[i][0], "x = overlay shows all nodes together; remove it");
+        if (strcmp(roles[i][1], "sets") == 0 && (g_strcmp0(plot->x, "overlay") == 0 || look_is_depth(plot->x)))
+            keys_fault(keys, roles[i][0], "x = %s shows all nodes together; remove it", plot->x);
         bool twice = i && g_strcmp0(plot->curves, plot->panels) == 0;
-        if (twice || (strcmp(roles[i][1], "variant") != 0 && lists(plot->x, roles[i][1])))
+        if (twice || (strcmp(roles[i][1], "variant") != 0 && g_strv_contains((const char *const *)on_x, roles[i][1])))
             keys_fault(keys, roles[i][0], "'%s' already has the role '%s'; remove one of them", roles[i][1],
                        twice ? "curves" : "x");
     }
@@ -276,6 +279,8 @@ static void check_roles(const Keys *keys, const Config *plot, const Plan *plan)
         if (g_strv_contains((const char *const *)chosen + i + 1, chosen[i]))
             keys_fault(keys, "variants", "'%s' is listed twice; remove one", chosen[i]);
     }
+    if (g_strcmp0(plot->x, "difference") == 0 && (*chosen ? !chosen[1] : plan->variant_count < 2))
+        keys_fault(keys, "x", "a difference needs two variants, and this figure has one; use x = variant");
 }
 
 /* Reports keys that cannot change this kind of figure. */
@@ -298,47 +303,47 @@ static void check_useless(const Keys *keys, const Config *plot)
     }
 }
 
-static void check_range(const Keys *keys, const char *key, const char *scale)
+/* `scale` is the value of the axis's key for that, and `name` the metric on the axis; both may be NULL. */
+static void check_range(const Keys *keys, const char *key, const char *text, const char *scale, const char *name)
 {
+    const MetricName *metric = name ? metric_find(name) : NULL;
+    g_autofree char *one = g_strconcat("1 ", metric ? metric->unit : "", NULL);
+    double size;
+    Unit unit;
+    bool has_unit = look_value(one, &size, &unit) && (unit == UNIT_TIME || unit == UNIT_SHARE);
+
     g_autoptr(GError) error = NULL;
     LookRange range;
-    if (!keys_given(keys, key)) return;
-    if (!look_range(keys_value(keys, key), &range, &error)) keys_fault(keys, key, "%s", error->message);
-    else if (range.low <= 0 && g_strcmp0(keys_value(keys, scale), "log") == 0)
-        keys_fault(keys, key, "a logarithmic axis cannot show 0; start above 0, or remove '%s'", scale);
+    if (!look_range(text, &range, &error)) keys_fault(keys, key, "%s", error->message);
+    else if (range.low <= 0 && g_strcmp0(scale, "log") == 0)
+        keys_fault(keys, key, "a logarithmic axis cannot show 0; start above 0, or remove '%c-scale'", *key);
+    else if (has_unit && range.unit != UNIT_NONE && range.unit != unit)
+        keys_fault(keys, key, "the unit does not suit '%s'; use %s, or none", name, metric->unit);
 }
 
 /* `y-range` is one range, or has an entry for each metric. */
 static void check_y_ranges(const Keys *keys, const Config *plot, const char *name)
 {
     enum { SUMMARY_METRICS = 3 };
-    g_auto(GStrv) ranges = look_ranges(plot->y_range ? plot->y_range : "");
-    if (!ranges[1]) {
-        check_range(keys, "y-range", "y-scale");
-        return;
-    }
-
-    bool bars;
-    g_auto(GStrv) names = look_metrics(plot->y ? plot->y : "", &bars);
-    guint count = !plot->y && g_strcmp0(name, "summary") == 0 ? SUMMARY_METRICS : MAX(g_strv_length(names), 1);
-    if (g_strv_length(ranges) != count)
+    g_auto(GStrv) ranges = look_ranges(plot->y_range);
+    guint named = draws_y(plot) ? g_strv_length(plot->names) : 0;
+    guint count = !plot->y && g_strcmp0(name, "summary") == 0 ? SUMMARY_METRICS : MAX(named, 1);
+    if (ranges[1] && g_strv_length(ranges) != count)
         keys_fault(keys, "y-range", "%u ranges for %u metric%s; write one range, or a range or auto for each metric",
                    g_strv_length(ranges), count, count > 1 ? "s" : "");
 
-    for (char **text = ranges; *text; text++) {
-        g_autoptr(GError) error = NULL;
-        LookRange range;
-        if (strcmp(*text, "auto") != 0 && !look_range(*text, &range, &error))
-            keys_fault(keys, "y-range", "%s", error->message);
-    }
+    const char *scale = ranges[1] ? NULL : keys_value(keys, "y-scale");
+    for (guint i = 0; ranges[i]; i++)
+        if (!ranges[1] || strcmp(ranges[i], "auto") != 0)
+            check_range(keys, "y-range", ranges[i], scale, i < named ? plot->names[i] : NULL);
 }
 
 static void check_look(const Keys *keys, const Config *plot, const char *name)
 {
     g_autoptr(GError) error = NULL;
     double width, height;
-    check_range(keys, "x-range", "x-scale");
-    check_y_ranges(keys, plot, name);
+    if (plot->x_range) check_range(keys, "x-range", plot->x_range, keys_value(keys, "x-scale"), NULL);
+    if (plot->y_range) check_y_ranges(keys, plot, name);
     if (plot->size && !look_size(plot->size, &width, &height, &error)) keys_fault(keys, "size", "%s", error->message);
     g_clear_error(&error);
     bool automatic;
@@ -362,22 +367,20 @@ static void check_misses(const Keys *keys, const Config *plot, const char *name)
     if (g_strcmp0(keys_value(keys, "y-scale"), "misses") != 0)
         return;
 
-    bool bars;
-    g_auto(GStrv) names = look_metrics(plot->y ? plot->y : "", &bars);
     bool is_summary = !plot->y && g_strcmp0(name, "summary") == 0;
     bool has_other_x = plot->x && (g_str_equal(plot->x, "time") || g_str_equal(plot->x, "difference") ||
                                    strchr(plot->x, '('));
 
-    if (bars && can_have_misses(names))
+    if (plot->bars && can_have_misses(plot->names))
         keys_fault(keys, "y-scale", "misses is logarithmic, but bars begin at 0; remove it, and write "
                    "y = bars(misses(METRIC))");
-    else if (is_summary || !can_have_misses(names))
+    else if (is_summary || !can_have_misses(plot->names))
         keys_fault(keys, "y-scale", "misses needs a figure of a share that should be 100 %%; write y = delivery_ratio, "
                    "or remove 'y-scale'");
     else if (has_other_x)
         keys_fault(keys, "y-scale", "misses is not supported with x = %s; use a swept key or variant, or "
                    "remove it and write misses(METRIC)", plot->x);
-    else if (plot->y_range && g_strv_length(names) < 2)
+    else if (plot->y_range && g_strv_length(plot->names) < 2)
         keys_fault(keys, "y-range", "has no effect with y-scale = misses, which chooses its own range; remove it");
 }
 
@@ -387,6 +390,7 @@ void plot_check(const Section *section, const Plan *plan, Faults *faults)
     g_autoptr(Keys) keys = section_keys(section, faults, ".");
     Config plot = { 0 };
     params_fill(plot_params, keys, &plot);
+    plot.names = look_metrics(plot.y ? plot.y : "", &plot.bars);
     check_y(keys, &plot);
     check_x(keys, &plot, plan);
     check_depth(keys, &plot);
@@ -397,6 +401,7 @@ void plot_check(const Section *section, const Plan *plan, Faults *faults)
     check_look(keys, &plot, section->name);
     check_misses(keys, &plot, section->name);
     if (plot.format) check_choice(keys, "format", plot.format, formats);
+    g_strfreev(plot.names);
     params_clear(plot_params, &plot);
 }
 

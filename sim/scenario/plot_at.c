@@ -48,13 +48,12 @@ bool plot_at_names(const char *name, const char *key)
 }
 
 /* `name` may be NULL. */
-static bool is_swept(const Plan *plan, const char *name, const char *text)
+static bool is_swept(const Plan *plan, const Axis *axis, const char *name, const char *text)
 {
-    for (const Axis *axis = plan->axes; axis->key; axis++)
-        for (char **value = axis->values; *value && (!name || plot_at_names(name, axis->key)); value++)
-            if (may_mean(text, *value) ||
-                (g_str_equal(axis->key, CASE_KEY) && plot_at_equal(text, case_label(plan->layers, *value))))
-                return true;
+    for (char **value = axis->values; *value && (!name || plot_at_names(name, axis->key)); value++)
+        if (may_mean(text, *value) ||
+            (g_str_equal(axis->key, CASE_KEY) && plot_at_equal(text, case_label(plan->layers, *value))))
+            return true;
     return false;
 }
 
@@ -66,11 +65,19 @@ void plot_at_check(const Keys *keys, const char *at, const Plan *plan)
     }
 
     g_auto(GStrv) items = parse_list(at);
+    g_autoptr(GHashTable) fixed = g_hash_table_new(NULL, NULL); /* the axes that an item must mean */
     for (char **item = items; *item; item++) {
         g_autofree char *name = NULL;
         g_autofree char *value = plot_at_split(*item, &name);
-        if (!is_swept(plan, name, value))
+        g_autoptr(GSList) axes = NULL;
+        for (const Axis *axis = plan->axes; axis->key; axis++)
+            if (is_swept(plan, axis, name, value))
+                axes = g_slist_prepend(axes, axis->key);
+
+        if (!axes)
             keys_fault(keys, "at", "the sweep has no point '%s'; use a value of [sweep], or the name of a [case]",
                        *item);
+        else if (!axes->next && !g_hash_table_add(fixed, axes->data))
+            keys_fault(keys, "at", "'%s' is a second value of %s; remove one", *item, (char *)axes->data);
     }
 }

@@ -185,6 +185,16 @@ says(0, "measure neither quorums", "sockets say what they leave out", "check",
      write("real.ini", SMALL[:SMALL.index("[record]")].replace("sites = 3\n", "")),
      "--set", "scenario.run-on=sockets", "--set", "scenario.answer=quorum(2/3)")
 
+# ---- what requests a metric
+for what, added, wanted in (
+    ("a title requests nothing", "[plot p]\ntitle = No quorum(2/3), no upload_peak_mbit_s\n", []),
+    ("a figure requests its metric", "[plot p]\nx = cdf(runs(misses(quorum(2/3))))\n", ["quorum(2/3)"]),
+    ("so does a variant", "[metric m]\nof = bytes\nper = second\n[variant a]\nmetric.m.of = upload_peak_mbit_s\n",
+     ["upload_peak_mbit_s"]),
+):
+    measured = metrics(run(write("asks.ini", SMALL + added), "-j", 1))
+    equal([name for name in ("quorum(2/3)", "upload_peak_mbit_s") if name in measured], wanted, what)
+
 # ---- errors
 for what, added, part in (
     ("a quorum above 100 %", "[expect q]\nmetric = quorum(101 %)\nop = ge\nvalue = 1\n",

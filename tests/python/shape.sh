@@ -60,7 +60,7 @@ run news.ini --threads 2 > /dev/null
 same "threads do not change it" "$with" "$(rows out)"
 
 printf '%s\n' '[plot a]' 'x = time' 'y = clustering' '[plot b]' 'x = histogram(in_degree)' | cat cyclon.ini - > plots.ini
-for name in clustering 'histogram\(in_degree\)'; do
+for name in clustering in_degree; do
     shows 0 "no run measures '$name'; add shape = yes" "without the key: $name" \
         one_line "$BANYAN" check plots.ini --set record.shape=no
 done

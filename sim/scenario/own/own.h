@@ -65,7 +65,10 @@ const MetricName *guarantee_find(const char *name);
 /* The same for the metrics of the shape of the overlay. */
 const MetricName *shape_metric_find(const char *name);
 
-/* Warns if the file names a guarantee or a property of the shape that no run measures. */
+/* True if the value of a key of this kind of section names metrics; look_names() returns them. */
+bool key_names_metrics(const char *kind, const char *key);
+
+/* Reports a metric of an unknown set, and warns of a guarantee or a property of the shape that no run measures. */
 void recorded_check_named(const Plan *plan, Faults *faults);
 
 /* [record] switches these measurements on by the size of the scenario. */

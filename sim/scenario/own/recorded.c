@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Checks uses of the metrics that [record] must enable, such as guarantees and the shape of the overlay. */
+/* Checks that the runs will have the metrics that a file names: those of node sets, and those that [record] enables. */
 
 #include <string.h>
 
@@ -8,6 +8,7 @@
 #include "scenario/look.h"
 #include "scenario/metrics.h"
 #include "scenario/own/own.h"
+#include "scenario/sets/sets.h"
 
 extern const Metric metric_guarantees, metric_shape;
 
@@ -64,36 +65,58 @@ static const char *key_missing(const Measured *measured, const char *name)
     if (guarantee)
         return measured->guarantees || (is_repeats && measured->repeats) ? NULL : "guarantees";
 
-    g_autofree char *inner = NULL, *function = parse_call(name, &inner);
-    bool misses;
-    g_autofree char *of_runs = function ? look_metric_of_runs(inner, &misses) : NULL;
-    if (of_runs || g_strcmp0(function, "misses") == 0)
-        return key_missing(measured, of_runs ? of_runs : inner);
-
-    bool of_in_degree = function && strcmp(inner, "in_degree") == 0 && !measures_find("in_degree_mean");
+    bool of_in_degree = g_str_equal(name, "in_degree") && !measures_find("in_degree_mean") && !metric_find(name);
     return !measured->shape && (of_in_degree || shape_metric_find(name)) ? "shape" : NULL;
 }
 
-static void check_entry(const Section *section, const Entry *entry, const Measured *measured, Faults *faults)
+/* Returns the name of the set in the brackets of a metric if no scenario has it; else NULL.  Free it. */
+static char *unknown_set(const Plan *plan, const char *metric)
 {
-    g_auto(GStrv) names = parse_list(entry->value);
+    const char *part = strstr(metric, "[nodes.");
+    if (!part)
+        return NULL;
+
+    part += strlen("[nodes.");
+    g_autofree char *set = g_strndup(part, strcspn(part, "]"));
+    for (Scenario **scenario = plan->scenarios; *scenario; scenario++)
+        if (node_set_exists((*scenario)->sets, set))
+            return NULL;
+    return g_steal_pointer(&set);
+}
+
+static void check_entry(const Plan *plan, const Section *section, const Entry *entry, const Measured *measured,
+                        Faults *faults)
+{
+    g_auto(GStrv) names = look_names(entry->value);
     for (char **name = names; *name; name++) {
+        g_autofree char *set = unknown_set(plan, *name);
+        g_autofree char *hint = set ? node_set_hint(plan->scenarios[0]->sets, set) : NULL;
+        if (set)
+            faults_add(faults, entry->line, section->title, entry->key, "unknown set of nodes '%s'%s", set, hint);
+
         const char *key = key_missing(measured, *name);
-        if (!key)
-            continue;
-        faults_add(faults_warnings(faults), entry->line, section->title, entry->key,
-                   "no run measures '%s'; add %s = yes to [record]", *name, key);
-        return;
+        if (key) {
+            faults_add(faults_warnings(faults), entry->line, section->title, entry->key,
+                       "no run measures '%s'; add %s = yes to [record]", *name, key);
+            return;
+        }
     }
 }
 
-void recorded_check_named(const Plan *plan, Faults *faults)
+bool key_names_metrics(const char *kind, const char *key)
 {
     static const char *const places[][2] = { { "scenario", "answer" }, { "scenario", "precision-metric" },
                                              { "expect", "metric" },   { "plot", "y" },
                                              { "plot", "x" },          { "metric", "of" },
                                              { "metric", "per" } };
+    for (size_t i = 0; i < G_N_ELEMENTS(places); i++)
+        if (g_str_equal(kind, places[i][0]) && g_str_equal(key, places[i][1]))
+            return true;
+    return false;
+}
 
+void recorded_check_named(const Plan *plan, Faults *faults)
+{
     Measured measured = { 0 };
     for (Scenario **scenario = plan->scenarios; *scenario; scenario++) {
         measured.guarantees |= (*scenario)->record.guarantees;
@@ -102,11 +125,10 @@ void recorded_check_named(const Plan *plan, Faults *faults)
     }
 
     const GPtrArray *sections = plan->layers->file->sections;
-    for (guint i = 0; i < sections->len; i++)
-        for (size_t p = 0; p < G_N_ELEMENTS(places); p++) {
-            const Section *section = sections->pdata[i];
-            const Entry *entry = strcmp(section->kind, places[p][0]) == 0 ? section_entry(section, places[p][1]) : NULL;
-            if (entry)
-                check_entry(section, entry, &measured, faults);
-        }
+    for (guint s = 0; s < sections->len; s++) {
+        const Section *section = sections->pdata[s];
+        for (guint i = 0; i < section->entries->len; i++)
+            if (key_names_metrics(section->kind, entry_at(section, i)->key))
+                check_entry(plan, section, entry_at(section, i), &measured, faults);
+    }
 }

@@ -9,20 +9,12 @@
 #include "core/metric_text.h"
 #include "core/suggest.h"
 #include "core/units.h"
-
-#define QUORUM_PATTERN "\\bquorum(_time)?(_worst)? *\\([^()]*\\)"
+#include "scenario/look.h"
+#include "scenario/own/own.h"
 
 enum { PERCENT_DENOMINATOR = 1000000000 };
 
 static const char *of_options = ""; /* the metrics that the command line names, with commas */
-
-static const GRegex *request_pattern(void)
-{
-    static GRegex *pattern;
-    if (!pattern)
-        pattern = g_regex_new(QUORUM_PATTERN "|\\b" UPLOAD_PEAK "\\b", G_REGEX_RAW, 0, NULL);
-    return pattern;
-}
 
 /* ---- the names of quorums ---- */
 
@@ -165,7 +157,10 @@ static gboolean respell_match(const GMatchInfo *match, GString *out, gpointer un
 
 char *quorums_respell(const char *text)
 {
-    return g_regex_replace_eval(request_pattern(), text, -1, 0, 0, respell_match, NULL, NULL);
+    static GRegex *call;
+    if (!call)
+        call = g_regex_new("\\bquorum(_time)?(_worst)? *\\([^()]*\\)", G_REGEX_RAW, 0, NULL);
+    return g_regex_replace_eval(call, text, -1, 0, 0, respell_match, NULL, NULL);
 }
 
 char *quorum_hint(const char *word)
@@ -183,19 +178,6 @@ char *quorum_hint(const char *word)
 }
 
 /* ---- requests ---- */
-
-static void requests_add(GHashTable *names, const char *text)
-{
-    g_autoptr(GMatchInfo) match = NULL;
-    for (g_regex_match(request_pattern(), text, 0, &match); g_match_info_matches(match);
-         g_match_info_next(match, NULL)) {
-        g_autofree char *written = g_match_info_fetch(match, 0);
-        if (g_str_equal(written, UPLOAD_PEAK))
-            g_hash_table_add(names, UPLOAD_PEAK);
-        else if (quorum_find(written))
-            g_hash_table_add(names, (gpointer)quorum_find(written)->reached.name);
-    }
-}
 
 const char *request_of_metric(const char *metric)
 {
@@ -215,21 +197,33 @@ void requested_by_option(char **option)
     of_options = joined(of_options, ",", *option);
 }
 
+static void requests_add(GHashTable *names, const char *list)
+{
+    g_auto(GStrv) listed = look_names(list);
+    for (char **name = listed; *name; name++) {
+        const char *request = request_of_metric(*name);
+        if (request)
+            g_hash_table_add(names, (gpointer)request);
+    }
+}
+
 static void requests_of_sections(GHashTable *names, const Ini *ini)
 {
     for (guint s = 0; s < ini->sections->len; s++) {
         const Section *section = ini->sections->pdata[s];
-        for (guint i = 0; section->type && !section->type->kind && i < section->entries->len; i++)
-            requests_add(names, entry_at(section, i)->value);
+        for (guint i = 0; i < section->entries->len; i++)
+            if (key_names_metrics(section->kind, entry_at(section, i)->key))
+                requests_add(names, entry_at(section, i)->value);
     }
 }
 
-const char *requested_metrics(const Layers *layers)
+const char *requested_metrics(const Ini *file, const GPtrArray *settings)
 {
     g_autoptr(GHashTable) names = g_hash_table_new(g_str_hash, g_str_equal);
-    requests_of_sections(names, layers->file);
-    requests_of_sections(names, layers->sets);
     requests_add(names, of_options);
+    requests_of_sections(names, file);
+    for (guint i = 0; i < settings->len; i++)
+        requests_of_sections(names, settings->pdata[i]);
 
     guint count;
     g_autofree char **sorted = (char **)g_hash_table_get_keys_as_array(names, &count);

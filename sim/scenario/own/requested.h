@@ -28,5 +28,5 @@ void requested_by_option(char **option);
 /* Returns the item of Record.requested that a metric needs, also for a part; NULL if it needs none. */
 const char *request_of_metric(const char *metric);
 
-/* Returns Record.requested for a scenario. */
-const char *requested_metrics(const Layers *layers);
+/* Returns Record.requested for a file and its merged settings (Ini *). */
+const char *requested_metrics(const Ini *file, const GPtrArray *settings);

@@ -23,7 +23,7 @@ static const FigureCase sections[] = {
       "draws Load; draws Sent, all" },
     { "and its range", "y = bars(rpc_utilisation, messages); y-range = auto, 0 .. 80" TWO_SERVERS, "draws \t80\t80" },
     { "not over time", "x = time; y = rpc_utilisation" ONE_SERVER,
-      "fails with no values of 'rpc_utilisation' over time" },
+      "fails with do not record 'rpc_utilisation' over time" },
 };
 
 static const FigureCase counts[] = {
