@@ -139,7 +139,7 @@ bool own_misses_explain(Ablation *ablation, Why *why, GError **error)
 {
     uint64_t own = why->own[CAUSE_NEVER_SENT] - why->own_no_path;
     double own_share = (double)own / (double)MAX(real_misses(ablation), 1);
-    if (!ablation->question->patient || own_share < OWN_SHARE_MIN)
+    if (own_share < OWN_SHARE_MIN)
         return true;
     if (!low_parameter_find(ablation, SAVED_MIN * own_share, &why->low_parameter, error))
         return false;
