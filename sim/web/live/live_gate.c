@@ -54,18 +54,12 @@ static GType gate_type(void)
     return type;
 }
 
-GIOStream *live_gate_stream(GIOStream *connection, GObject **gate)
+GIOStream *live_gate_stream(GIOStream *connection, GConverter **gate)
 {
-    g_autoptr(GObject) made = *gate = g_object_new(gate_type(), NULL);
-    g_autoptr(GInputStream) input =
-        g_converter_input_stream_new(g_io_stream_get_input_stream(connection), G_CONVERTER(made));
+    g_autoptr(GConverter) made = *gate = g_object_new(gate_type(), NULL);
+    g_autoptr(GInputStream) input = g_converter_input_stream_new(g_io_stream_get_input_stream(connection), made);
     GIOStream *stream = g_simple_io_stream_new(input, g_io_stream_get_output_stream(connection));
     /* The socket is closed when the stream is freed. */
     g_object_set_data_full(G_OBJECT(stream), "connection", g_object_ref(connection), g_object_unref);
     return stream;
-}
-
-void live_gate_open(GObject *gate)
-{
-    reset(G_CONVERTER(gate));
 }

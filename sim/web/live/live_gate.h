@@ -2,7 +2,7 @@
 /* Limits the bytes that the live server reads from a connection before it has handled them.
  *
  * libsoup keeps the whole of a request, or all fragments of a WebSocket message, in memory.  So it gets each connection
- * through a gate, which fails after LIVE_GATE_BYTES.  The server opens the gate again after each message. */
+ * through a gate, which fails after LIVE_GATE_BYTES.  After each message, g_converter_reset() opens it again. */
 #pragma once
 #include <gio/gio.h>
 
@@ -10,7 +10,4 @@ enum { LIVE_GATE_BYTES = 256 * 1024 };
 
 /* Returns a stream that reads from `connection` through a new gate, and writes to it directly.  Sets *gate; the stream
  * owns the gate. */
-GIOStream *live_gate_stream(GIOStream *connection, GObject **gate);
-
-/* Allows LIVE_GATE_BYTES again. */
-void live_gate_open(GObject *gate);
+GIOStream *live_gate_stream(GIOStream *connection, GConverter **gate);

@@ -52,11 +52,9 @@ bool *live_members(const LiveWorld *world, const RunResult *result, const char *
 static char *members_text(const LiveWorld *world, const bool *is_member)
 {
     GString *text = g_string_new("");
-    for (NodeId v = 0; v < world->nodes; v++) {
-        unsigned long number = world->numbers ? world->numbers[v] : v;
+    for (NodeId v = 0; v < world->nodes; v++)
         if (is_member[v])
-            g_string_append_printf(text, "%s%lu", text->len ? ", " : "", number);
-    }
+            g_string_append_printf(text, "%s%lu", text->len ? ", " : "", live_number(world, v));
 
     if (!strchr(text->str, ',')) {
         g_autofree char *only = g_strdup(text->str);

@@ -54,6 +54,12 @@ struct LiveWorld {
     gint64 replay_time;         /* when it arrived: monotonic time, us */
 };
 
+/* The number by which the scenario refers to a node. */
+static inline unsigned long live_number(const LiveWorld *world, NodeId node)
+{
+    return world->numbers ? world->numbers[node] : node;
+}
+
 /* ---- what viewers can choose (live_choice.c) ---- */
 
 bool live_choice_is_offered(const char *section, const char *key, const char *value);
@@ -122,6 +128,3 @@ void live_talk_remove(Ini *text, const char *name);     /* NULL: all failures, a
 char *live_talk_text(const LiveWorld *world);   /* text of the scenario with all failures */
 /* Runs the scenario and returns its charts as JSON: {"say":"talk", …}.  On failure, returns NULL and sets *error. */
 char *live_talk_look(const LiveWorld *world, GError **error);
-
-/* Adds the member `numbers`, a list of texts, if the nodes have the numbers of a file. */
-void live_add_numbers(JsonBuilder *json, const LiveWorld *world);

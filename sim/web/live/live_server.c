@@ -49,7 +49,7 @@ static char *random_path(void)
     return g_string_free(g_string_append_c(path, '/'), FALSE);
 }
 
-static GObject *gate_of(SoupServerMessage *message)
+static gpointer gate_of(SoupServerMessage *message)
 {
     return g_object_get_data(G_OBJECT(soup_server_message_get_remote_address(message)), "gate");
 }
@@ -74,7 +74,7 @@ static void serve_page(SoupServer *server, SoupServerMessage *message, const cha
 {
     const Live *live = data;
     SoupMessageHeaders *headers = soup_server_message_get_response_headers(message);
-    live_gate_open(gate_of(message));
+    g_converter_reset(gate_of(message));
     if (!is_trusted(live, message) || strcmp(path, live->path) != 0) {
         soup_server_message_set_status(message, SOUP_STATUS_NOT_FOUND, NULL);
         return;
@@ -113,7 +113,7 @@ static void received(SoupWebsocketConnection *viewer, gint type, GBytes *bytes, 
     const Live *live = data;
     gsize size;
     const char *text = g_bytes_get_data(bytes, &size);
-    live_gate_open(g_object_get_data(G_OBJECT(viewer), "gate"));
+    g_converter_reset(g_object_get_data(G_OBJECT(viewer), "gate"));
     if (type != SOUP_WEBSOCKET_DATA_TEXT) return;
     if (viewer != live->viewers->pdata[0]) {
         send_text(viewer, "{\"say\":\"problem\","
@@ -127,7 +127,7 @@ static void received(SoupWebsocketConnection *viewer, gint type, GBytes *bytes, 
         for (guint v = 0; v < live->viewers->len; v++) send_text(live->viewers->pdata[v], answers->pdata[i]);
 }
 
-static void answered_ping(SoupWebsocketConnection *viewer, GBytes *bytes, gpointer gate) { live_gate_open(gate); }
+static void answered_ping(SoupWebsocketConnection *viewer, GBytes *bytes, gpointer gate) { g_converter_reset(gate); }
 
 /* Ends the connection at once.  Otherwise libsoup would wait for the peer to agree. */
 static void failed(SoupWebsocketConnection *viewer, const GError *error, gpointer connection)
@@ -192,10 +192,10 @@ static gboolean accepted(GSocketService *service, GSocketConnection *connection,
     g_autoptr(GSocketAddress) local = g_socket_connection_get_local_address(connection, NULL);
     g_autoptr(GSocketAddress) remote = g_socket_connection_get_remote_address(connection, NULL);
     if (!local || !remote) return TRUE;
-    GObject *gate;
+    GConverter *gate;
     g_autoptr(GIOStream) stream = live_gate_stream(G_IO_STREAM(connection), &gate);
     g_socket_set_option(g_socket_connection_get_socket(connection), IPPROTO_TCP, TCP_NODELAY, 1, NULL);
-    g_object_set_data(gate, "connection", connection);
+    g_object_set_data(G_OBJECT(gate), "connection", connection);
     g_object_set_data(G_OBJECT(remote), "gate", gate);          /* libsoup returns this address with each request */
     soup_server_accept_iostream(live->server, stream, local, remote, NULL);
     return TRUE;

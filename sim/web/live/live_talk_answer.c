@@ -81,6 +81,16 @@ static void add_run(JsonBuilder *json, Samples *samples, const Scenario *scenari
     json_add(json, "}");
 }
 
+static void add_numbers(JsonBuilder *json, const LiveWorld *world)
+{
+    json_add(json, "numbers: [");
+    for (NodeId v = 0; v < world->nodes; v++) {
+        g_autofree char *number = g_strdup_printf("%lu", live_number(world, v));
+        json_add(json, "%s", number);
+    }
+    json_add(json, "]");
+}
+
 char *live_answer_talk(const LiveWorld *world, const Plan *plan, const char *results, GError **error)
 {
     g_autoptr(Samples) samples = samples_read(results, SAMPLES_ALL, error);
@@ -92,7 +102,8 @@ char *live_answer_talk(const LiveWorld *world, const Plan *plan, const char *res
     for (guint v = 0; v < samples->variants->len; v++)
         add_run(json, samples, plan->scenarios[v], v);
     json_add(json, "]");
-    live_add_numbers(json, world);
+    if (world->numbers)
+        add_numbers(json, world);
     page_charts(json, samples);
     json_add(json, "}");
 
