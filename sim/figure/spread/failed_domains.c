@@ -3,7 +3,6 @@
 
 #include "report/format/layout.h"
 #include "report/format/table.h"
-#include "report/stored/query.h"
 #include "report/stored/repeat.h"
 #include "report/stored/settings.h"
 #include "scenario/ini.h"
@@ -36,21 +35,6 @@ static const Scenario *scenario_of(const Plan *plan, const Samples *samples, Row
     return NULL;
 }
 
-/* Returns the name of each node's site, or NULL for a node without one. */
-static GPtrArray *sites_of_nodes(Samples *samples, gint64 run)
-{
-    GPtrArray *sites = g_ptr_array_new_with_free_func(g_free);
-    g_autoptr(sqlite3_stmt) nodes = query_new(samples, "SELECT count(*) FROM node WHERE run = ?", "i", run);
-    if (query_next(samples, nodes))
-        g_ptr_array_set_size(sites, sqlite3_column_int(nodes, 0));
-
-    g_autoptr(sqlite3_stmt) row = query_new(samples, "SELECT node, site FROM site WHERE run = ?", "i", run);
-    for (guint node; query_next(samples, row);)
-        if (query_index(row, 0, sites->len, &node) && !sites->pdata[node])
-            sites->pdata[node] = query_copy(row, 1);
-    return sites;
-}
-
 static void add_labels(Samples *samples, sqlite3_stmt *nodes, guint count, const Domains *domains, GPtrArray *labels)
 {
     g_autofree bool *has_failed = g_new0(bool, domains->count);
@@ -65,11 +49,15 @@ static void add_labels(Samples *samples, sqlite3_stmt *nodes, guint count, const
     }
 }
 
-static GPtrArray *labels_of(Samples *samples, gint64 run, double seconds, const Scenario *scenario)
+static GPtrArray *labels_of(Samples *samples, gint64 run, const Picture *picture, const Scenario *scenario)
 {
     GPtrArray *labels = g_ptr_array_new_with_free_func(g_free);
-    g_autoptr(GPtrArray) sites = sites_of_nodes(samples, run);
-    for (guint i = 0; sites->len && sites->len <= scenario->nodes && i < scenario->failures->len; i++) {
+    g_autoptr(GPtrArray) sites = g_ptr_array_new();
+    for (guint i = 0; i < picture->nodes; i++)
+        g_ptr_array_add(sites, (gpointer)picture->node[i].site);
+
+    double seconds = picture->number >= 0 ? picture->published : INFINITY;
+    for (guint i = 0; sites->len <= scenario->nodes && i < scenario->failures->len; i++) {
         const Part *failure = scenario->failures->pdata[i];
         if (!failure_domains_text(failure))
             continue;
@@ -81,10 +69,10 @@ static GPtrArray *labels_of(Samples *samples, gint64 run, double seconds, const 
     return labels;
 }
 
-const char *failed_domains(Samples *samples, const Plan *plan, RowId row, gint64 run, double seconds)
+const char *failed_domains(Samples *samples, const Plan *plan, RowId row, gint64 run, const Picture *picture)
 {
     const Scenario *scenario = scenario_of(plan, samples, row);
-    g_autoptr(GPtrArray) labels = scenario ? labels_of(samples, run, seconds, scenario) : NULL;
+    g_autoptr(GPtrArray) labels = scenario ? labels_of(samples, run, picture, scenario) : NULL;
     if (!labels || !labels->len)
         return NULL;
 

@@ -3,7 +3,6 @@
 #include <math.h>
 #include <string.h>
 
-#include "figure/font.h"
 #include "figure/spread/spread_private.h"
 
 enum {
@@ -109,8 +108,7 @@ bool map_site_is_numbered(const char *name)
 static void name_draw(Pen *pen, const char *name, Place corner, Place opposite, bool name_below)
 {
     g_autofree char *whole = g_strconcat(map_site_is_numbered(name) ? "site " : "", name, NULL);
-    g_autofree char *printable = font_printable(whole);
-    g_autofree char *label = pen_fit(printable, TEXT_TINY, opposite.x - corner.x);
+    g_autofree char *label = pen_fit(whole, TEXT_TINY, opposite.x - corner.x);
     Place at = { corner.x, name_below ? opposite.y + NAME_OFFSET : corner.y - NAME_OFFSET };
     pen_text(pen, &(PenFont){ .size = TEXT_TINY, .colour = PEN_SOFT, .halo = true }, at, label);
 }

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "core/intern.h"
 #include "figure/font.h"
 
 enum { LEVELS = 32 };
@@ -30,18 +31,17 @@ typedef struct {
     Place a, b;         /* b.x is the radius of a disc */
     Stroke stroke;
     PenFont font;
-    const char *text;
+    const char *text; /* interned */
 } Mark;
 
 struct Pen {
     GArray *marks; /* array of Mark */
-    GStringChunk *texts;
 };
 
 Pen *pen_new(void)
 {
     Pen *pen = g_new(Pen, 1);
-    *pen = (Pen){ g_array_new(FALSE, FALSE, sizeof(Mark)), g_string_chunk_new(256) };
+    *pen = (Pen){ g_array_new(FALSE, FALSE, sizeof(Mark)) };
     return pen;
 }
 
@@ -73,11 +73,7 @@ void pen_disc(Pen *pen, int level, const char *colour, Place centre, double radi
 void pen_text(Pen *pen, const PenFont *font, Place at, const char *text)
 {
     add(pen, LAYER_TEXTS, 0,
-        (Mark){ .kind = MARK_TEXT,
-                .colour = font->colour,
-                .a = at,
-                .font = *font,
-                .text = g_string_chunk_insert(pen->texts, text) });
+        (Mark){ .kind = MARK_TEXT, .colour = font->colour, .a = at, .font = *font, .text = g_intern_string(text) });
 }
 
 double pen_width(const char *text, TextSize size)
@@ -99,8 +95,7 @@ const char *pen_pale(const char *colour, double share)
         double part = (double)(given >> shift & 0xff);
         mixed |= (unsigned long)(part + (255 - part) * share + 0.5) << shift;
     }
-    g_autofree char *text = g_strdup_printf("#%06lx", mixed);
-    return g_intern_string(text);
+    return intern_taken(g_strdup_printf("#%06lx", mixed));
 }
 
 /* Texts keep the order in which they are read. */
@@ -163,6 +158,5 @@ void pen_finish(Pen *pen, Canvas *canvas)
     }
 
     g_array_unref(pen->marks);
-    g_string_chunk_free(pen->texts);
     g_free(pen);
 }

@@ -14,6 +14,7 @@ typedef struct {
     GArray *list;        /* the ReportFigure that joins these two, in the order of `plot` */
     char *temporary;     /* the directory of the images that HTML embeds; else NULL */
     GError *missing;     /* why a figure is missing, or NULL */
+    guint latency_cdf;   /* the number of the figure with the distribution of the latency; 0: none so far */
 } PageFigures;
 
 /* What the repeated runs of one report share. */
@@ -28,7 +29,6 @@ typedef struct {
     guint start;            /* the sweep point that the replay shows first */
     PageWhy *why;
     PageFigures *figures;
-    guint *latency_cdf; /* the number of the figure with the distribution of the latency; 0: none so far */
     const char *replay; /* its HTML, or NULL */
 } Page;
 

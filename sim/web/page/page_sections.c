@@ -159,11 +159,11 @@ static Passage *add_comparison(const Page *page, Comparison comparison)
 static void cite_latency_cdf(const Page *page, Passage *passage)
 {
     const SummaryColumn *latency = page_find_column(page->summary, headline_latency(page->samples));
-    if (!*page->latency_cdf || !latency || !(latency->marks & 1U << MARK_DELIVERED_ONLY))
+    if (!page->figures->latency_cdf || !latency || !(latency->marks & 1U << MARK_DELIVERED_ONLY))
         return;
 
     passage_text(passage, "The distribution of the latency is in ");
-    passage_cite(passage, FLOAT_FIGURE, *page->latency_cdf, *page->latency_cdf);
+    passage_cite(passage, FLOAT_FIGURE, page->figures->latency_cdf, page->figures->latency_cdf);
     passage_text(passage, ".");
 }
 

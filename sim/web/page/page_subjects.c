@@ -124,7 +124,7 @@ static void add_figure(const Page *page, const ReportFigure *figure)
     document_figure(page->document, (DocumentFigure){ entry->name, figure->caption, html, is_wide });
 
     if (entry->is_default && entry->make == plot_distribution && g_str_equal(entry->name, "spread"))
-        *page->latency_cdf = number;
+        page->figures->latency_cdf = number;
 }
 
 /* Adds consecutive figures (const ReportFigure *) with one topic, and empties the array. */
