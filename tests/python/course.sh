@@ -24,6 +24,6 @@ if command -v gnuplot > /dev/null; then
     "$BANYAN" plot results/shuffle > /dev/null
     shows 0 'clustering.svg.*in-degree.svg.*paths.svg' "shuffling has its three figures" echo results/shuffle/plots/*.svg
 fi
-shows 3 '\[expect few-messages' "the solution of exercise 2 is too costly for exercise 3" \
+shows 3 'miss the goal few-messages' "the solution of exercise 2 is too costly for exercise 3" \
     "$BANYAN" run "$course/partition.ini" --fresh --replications 1 --plugin "$course/solutions/loss.py"
 echo "1..${n:?}"

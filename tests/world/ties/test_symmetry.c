@@ -188,8 +188,10 @@ int main(int argc, char **argv)
 
     for (const Variant *const *kind = category_of("protocol")->variants; *kind; kind++) {
         const Protocol *protocol = (const Protocol *)*kind;
-        add_subject(
-            &(Subject){ (*kind)->name, overlay_suitable(protocol, MESH), (*kind)->name, false, protocol->clustered });
+
+        /* A count of brokers takes the lowest numbers, so name one that neither variant crashes. */
+        const char *keys = g_str_equal((*kind)->name, "broker") ? "broker\nbrokers = 20..20" : (*kind)->name;
+        add_subject(&(Subject){ (*kind)->name, overlay_suitable(protocol, MESH), keys, false, protocol->clustered });
     }
     for (size_t i = 0; i < G_N_ELEMENTS(special_subjects); i++)
         add_subject(&special_subjects[i]);
