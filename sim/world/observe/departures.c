@@ -14,11 +14,6 @@ void departures_add_late(World *world, const Publication *publication, NodeId me
 
 void departures_merge(DepartureTimes *into, const DepartureTimes *from)
 {
-    if (!from->counts)
-        return;
-
-    if (!into->counts)
-        into->counts = g_new0(uint64_t, DEPARTURE_BUCKETS);
     for (int i = 0; i < DEPARTURE_BUCKETS; i++)
         into->counts[i] += from->counts[i];
 }
@@ -50,6 +45,6 @@ void departures_report(const World *world, Report *report)
         return;
 
     const DepartureTimes *departures = &world->observers.subtotals->departures;
-    uint64_t count = departures->counts ? count_up_to(departures, histogram_quantile(&all->latency, 0.99)) : 0;
+    uint64_t count = count_up_to(departures, histogram_quantile(&all->latency, 0.99));
     report_value(report, "missed_by_departure", (double)count);
 }

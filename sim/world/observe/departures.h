@@ -13,7 +13,7 @@
 enum { DEPARTURE_STEP_BITS = 5, DEPARTURE_BUCKETS = 64 << DEPARTURE_STEP_BITS };
 
 typedef struct {
-    uint64_t *counts; /* for each bucket; NULL before the first departure.  Free it */
+    uint64_t counts[DEPARTURE_BUCKETS];
 } DepartureTimes;
 
 /* The bucket of a time of at least 1 ns: its exponent as a double, and the first bits of its mantissa. */
@@ -28,8 +28,6 @@ static inline uint64_t departure_bucket(double time)
 /* Adds a member that leaves without a copy, this long after a publication.  The time must be above 0. */
 static inline void departures_add(DepartureTimes *departures, SimTime time)
 {
-    if (G_UNLIKELY(!departures->counts))
-        departures->counts = g_new0(uint64_t, DEPARTURE_BUCKETS);
     departures->counts[departure_bucket((double)time)]++;
 }
 

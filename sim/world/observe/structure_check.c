@@ -4,7 +4,6 @@
 #include "protocol/fail.h"
 #include "protocol/structure.h"
 #include "world/shard.h"
-#include "world/world_private.h"
 
 static GHashTable *rules_by_kind;
 
@@ -110,27 +109,13 @@ static void at_end(Node *self)
 
 /* ---- the wrapper ---- */
 
-/* Returns a copy that lasts.  Equal protocols share one. */
-static const Protocol *interned(const Protocol *protocol)
+void structure_check_watch(World *world)
 {
-    static GMutex lock;
-    static GHashTable *copies;
-    g_autoptr(GMutexLocker) locker = g_mutex_locker_new(&lock);
-    if (!copies)
-        copies = g_hash_table_new(g_bytes_hash, g_bytes_equal);
-
-    g_autoptr(GBytes) bytes = g_bytes_new(protocol, sizeof *protocol);
-    if (!g_hash_table_contains(copies, bytes))
-        g_hash_table_add(copies, g_bytes_ref(bytes));
-    return g_bytes_get_data(g_hash_table_lookup(copies, bytes), NULL);
-}
-
-const Protocol *structure_check_protocol(const Scenario *scenario)
-{
+    const Scenario *scenario = world->scenario;
     const Protocol *protocol = scenario_protocol(scenario);
     const char *level = g_getenv("BANYAN_STRUCTURE");
     if (!level || !rules_of(scenario) || !protocol->start || scenario->settings.run_on == RUN_ON_SOCKETS)
-        return protocol;
+        return;
 
     Protocol checked = *protocol;
     checked.start = start;
@@ -141,5 +126,5 @@ const Protocol *structure_check_protocol(const Scenario *scenario)
     checked.neighbor_down = protocol->neighbor_down ? neighbor_down : NULL;
     if (g_str_equal(level, "settled"))
         checked.at_end = at_end;
-    return interned(&checked);
+    world->protocol = world_copy(world, &checked);
 }

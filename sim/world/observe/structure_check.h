@@ -6,7 +6,7 @@
  *
  * A broken rule ends the run with an error.  The check wraps the protocol's callbacks, so other runs do not pay for it. */
 #pragma once
-#include "scenario/scenario.h"
+#include "world/world_private.h"
 
-/* Returns the protocol that a run calls: scenario_protocol(), or a copy that checks it.  It is never freed. */
-const Protocol *structure_check_protocol(const Scenario *scenario);
+/* If the protocol has rules, replaces World.protocol by a copy that checks them.  Call it before modules_prepare(). */
+void structure_check_watch(World *world);

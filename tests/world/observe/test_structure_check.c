@@ -5,7 +5,6 @@
 #include "run_text.h"
 #include "world/features/run_abort.h"
 #include "world/observe/measure/measures.h"
-#include "world/observe/structure_check.h"
 #include "world/publications.h"
 
 #define COMMON \
@@ -276,7 +275,13 @@ static void other_runs_call_the_protocol_itself(void)
 {
     g_unsetenv("BANYAN_STRUCTURE");
     g_autoptr(Plan) plan = plan_text(TREE);
-    g_assert_true(structure_check_protocol(plan->scenarios[0]) == scenario_protocol(plan->scenarios[0]));
+    g_autoptr(RunResult) result = result_new();
+    World world = world_prepared(plan->scenarios[0], 1, &(Recording){ 0 });
+    world.result = result;
+
+    g_assert_true(world_set_up(&world, NULL));
+    g_assert_true(world.protocol == scenario_protocol(plan->scenarios[0]));
+    world_clear(&world, false);
 }
 
 int main(int argc, char **argv)

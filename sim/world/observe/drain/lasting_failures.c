@@ -2,6 +2,7 @@
 #include "world/observe/drain/lasting_failures.h"
 
 #include "world/features/participants.h"
+#include "world/observe/drain/patience.h"
 #include "world/transport/link_rules.h"
 #include "world/transport/pair_table.h"
 #include "world/transport/pause.h"
@@ -11,7 +12,6 @@ struct LastingFailures {
     GHashTable *healing;   /* the names of the sections of which a failure ends after the run */
     GHashTable *cuts;      /* for a pair of nodes, lower number first: how many lasting failures cut it, as int */
     GPtrArray *partitions; /* of Partition */
-    GPtrArray *set_cuts;   /* of SetCut */
     uint64_t *spared;
 };
 
@@ -63,18 +63,12 @@ static void cuts_read(LastingFailures *lasting)
 {
     const World *world = lasting->world;
     FOR_CHANGES (change, world) {
-        bool separates = change->type == CHANGE_LINK || (change->type == CHANGE_PARTITION && !change->up);
+        bool separates = change_is_of_pair(change) || (change->type == CHANGE_PARTITION && !change->up);
         if (!separates || heals(lasting, change->failure))
             continue;
 
         if (change->type == CHANGE_PARTITION) {
             g_ptr_array_add(lasting->partitions, &g_array_index(world->cuts.partitions, Partition, change->index));
-            continue;
-        }
-
-        if (change_is_of_sets(change)) {
-            if (!change->up)
-                g_ptr_array_add(lasting->set_cuts, (gpointer)set_cut(world, change->index));
             continue;
         }
 
@@ -85,30 +79,19 @@ static void cuts_read(LastingFailures *lasting)
     }
 }
 
-LastingFailures *lasting_failures_new(const World *world, SimTime patience)
+const LastingFailures *lasting_failures_find(const World *world)
 {
-    LastingFailures *lasting = g_new(LastingFailures, 1);
-    *lasting = (LastingFailures){ .world = world,
-                                  .healing = g_hash_table_new(g_str_hash, g_str_equal),
-                                  .cuts = pair_table_new(),
-                                  .partitions = g_ptr_array_new(),
-                                  .set_cuts = g_ptr_array_new(),
-                                  .spared = g_memdup2(world->up, world->words * sizeof(uint64_t)) };
+    LastingFailures *lasting = world_new(world, LastingFailures, 1);
+    lasting->world = world;
+    lasting->healing = world_own(world, g_hash_table_new(g_str_hash, g_str_equal));
+    lasting->cuts = world_own(world, pair_table_new());
+    lasting->partitions = world_own(world, g_ptr_array_new());
+    lasting->spared = world_own_with(world, g_memdup2(world->up, world->words * sizeof(uint64_t)), g_free);
 
-    healings_read(lasting, patience);
+    healings_read(lasting, repair_patience(world));
     pauses_read(lasting);
     cuts_read(lasting);
     return lasting;
-}
-
-void lasting_failures_free(LastingFailures *lasting)
-{
-    g_hash_table_unref(lasting->healing);
-    g_hash_table_unref(lasting->cuts);
-    g_ptr_array_unref(lasting->partitions);
-    g_ptr_array_unref(lasting->set_cuts);
-    g_free(lasting->spared);
-    g_free(lasting);
 }
 
 const uint64_t *lasting_failures_spared(const LastingFailures *lasting)
@@ -122,11 +105,11 @@ static bool is_partitioned(const LastingFailures *lasting, NodeId from, NodeId t
         if (partition_holds(lasting->partitions->pdata[i], from, to))
             return true;
 
-    for (guint i = 0; i < lasting->set_cuts->len; i++) {
-        const SetCut *cut = lasting->set_cuts->pdata[i];
-        if (cut->active && set_cut_separates(cut, from, to))
+    const SetCut *cut;
+    for (guint i = 0; (cut = set_cut(lasting->world, i)); i++)
+        if (cut->active && set_cut_separates(cut, from, to) &&
+            !heals(lasting, failure_record(lasting->world, cut->section)->section->name))
             return true;
-    }
     return false;
 }
 

@@ -5,10 +5,9 @@
 
 typedef struct LastingFailures LastingFailures;
 
-/* A node that churn has taken down within the last `patience` counts as lost, because no run waits for churn. */
-LastingFailures *lasting_failures_new(const World *world, SimTime patience);
-void lasting_failures_free(LastingFailures *lasting);
-G_DEFINE_AUTOPTR_CLEANUP_FUNC(LastingFailures, lasting_failures_free)
+/* A node that churn has taken down within the last repair_patience() counts as lost, because no run waits for churn.
+ * The run owns the result. */
+const LastingFailures *lasting_failures_find(const World *world);
 
 /* One bit per node: it is up or will restart, and is not paused for ever. */
 const uint64_t *lasting_failures_spared(const LastingFailures *lasting);

@@ -144,7 +144,7 @@ SimTime orphans_patience(World *world)
         !condition_holds(&subject, "protocol.kind = broker and protocol.retain is set"))
         return 0;
 
-    g_autoptr(LastingFailures) lasting = lasting_failures_new(world, repair_patience(world));
+    const LastingFailures *lasting = lasting_failures_find(world);
     g_autoptr(GArray) sources = sources_find(world);
     const Prospects prospects = { lasting, sources };
     const CandidateFilter filter = { candidate_may_help, &prospects };

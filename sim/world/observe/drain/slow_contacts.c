@@ -228,7 +228,7 @@ Awaited slow_contacts_find(World *world, const Outstanding *left, AwaitedTest *i
     if (!rules || !world->protocol->state_size || !left->open.members)
         return (Awaited){ 0 };
 
-    g_autoptr(LastingFailures) lasting = lasting_failures_new(world, repair_patience(world));
+    const LastingFailures *lasting = lasting_failures_find(world);
     Search search = { .world = world, .rules = rules, .failures = lasting };
 
     if (rules->parent) {
@@ -249,7 +249,7 @@ Awaited accidental_contacts_find(World *world, const Outstanding *left, AwaitedT
     if (false_suspicions_rate(world) * (double)ACCIDENTS_HORIZON < 1)
         return (Awaited){ 0 };
 
-    g_autoptr(LastingFailures) lasting = lasting_failures_new(world, repair_patience(world));
+    const LastingFailures *lasting = lasting_failures_find(world);
     const Graph *graph = protocol_has_trait(world->scenario, TRAIT_KEEPS_TO_LINKS) ? world->graph : NULL;
     Search search = { .world = world, .rules = &tree_contact_rules, .failures = lasting, .graph = graph };
     return search_all(search, left, is_enough);

@@ -81,21 +81,14 @@ static void source_add(Predecessors *before, const NodeLog *log, bool with_deliv
 static Predecessors predecessors_new(const Walk *walk, bool with_deliveries)
 {
     const History *history = walk->history;
-    Predecessors before = { g_array_new(FALSE, FALSE, sizeof(Piece)), g_array_new(TRUE, FALSE, sizeof(uint32_t)),
-                            g_new0(struct Before, history->count + 1), NULL };
+    const World *world = history->world;
+    Predecessors before = { world_array_new(world, Piece), world_own(world, g_array_new(TRUE, FALSE, sizeof(uint32_t))),
+                            world_new(world, struct Before, history->count + 1), NULL };
     g_autofree uint64_t *pending = g_new0(uint64_t, walk->words);
-    for (NodeId v = 0; v < history->world->nodes; v++)
+    for (NodeId v = 0; v < world->nodes; v++)
         source_add(&before, &history->logs[v], with_deliveries, pending);
-    before.reached = g_new0(uint32_t, before.first->len + 1);
+    before.reached = world_new(world, uint32_t, before.first->len + 1);
     return before;
-}
-
-static void predecessors_clear(Predecessors *before)
-{
-    g_array_unref(before->pieces);
-    g_array_unref(before->first);
-    g_free(before->of);
-    g_free(before->reached);
 }
 
 /* Returns the rank of a predecessor that is missing; PUBLICATION_NONE if there is none. */
@@ -246,15 +239,16 @@ static void check_agreement(const Walk *walk, Guarantee guarantee)
 
 void check_missing(History *history)
 {
+    const World *world = history->world;
     Walk walk = { .history = history, .words = history->count / 64 + 1 };
     for (Guarantee g = FIFO; g <= CAUSAL; g++)
         walk.before[g] = predecessors_new(&walk, g == CAUSAL);
-    walk.missing = g_new0(uint64_t, walk.words);
-    walk.missed = g_new0(uint64_t, (size_t)walk.words * (1 + sets_count(history->world)));
-    walk.missed_by = g_new0(NodeId, (size_t)walk.words * 64);
-    walk.earliest = g_malloc0_n(history->count + 1, sizeof *walk.earliest);
+    walk.missing = world_new(world, uint64_t, walk.words);
+    walk.missed = world_new(world, uint64_t, (size_t)walk.words * (1 + sets_count(world)));
+    walk.missed_by = world_new(world, NodeId, (size_t)walk.words * 64);
+    walk.earliest = world_big_new(world, history->count + 1, sizeof *walk.earliest);
 
-    for (NodeId v = 0; v < history->world->nodes; v++) {
+    for (NodeId v = 0; v < world->nodes; v++) {
         missing_begin(&walk, v);
         check_order(&walk, v);
         agreement_add(&walk, v);
@@ -262,11 +256,4 @@ void check_missing(History *history)
 
     check_agreement(&walk, AGREEMENT);
     check_agreement(&walk, UNIFORM_AGREEMENT);
-
-    for (Guarantee g = FIFO; g <= CAUSAL; g++)
-        predecessors_clear(&walk.before[g]);
-    g_free(walk.missing);
-    g_free(walk.missed);
-    g_free(walk.missed_by);
-    g_free(walk.earliest);
 }

@@ -91,7 +91,7 @@ static int by_falling_weight(const void *a, const void *b)
 static uint64_t *search_paths(const World *world, const FailureRecord *record, NodeId source, const uint64_t *hits)
 {
     const Graph *graph = world->graph;
-    g_auto(PlannedDamage) others = planned_damage(world, record);
+    PlannedDamage others = planned_damage(world, record);
     uint64_t *reached = g_new0(uint64_t, world->nodes);
     g_autofree bool *is_queued = g_new0(bool, world->nodes);
     g_autofree NodeId *queue = g_new(NodeId, world->nodes);
@@ -197,7 +197,7 @@ double domain_risk_of_isolation(const World *world, const FailureRecord *record,
         return 0;
 
     g_autofree bool *is_marked = g_new0(bool, record->domains->count);
-    g_auto(PlannedDamage) others = planned_damage(world, record);
+    PlannedDamage others = planned_damage(world, record);
     uint32_t needed = 0;
     for (uint32_t i = graph->first[node]; i < graph->first[node + 1]; i++) {
         NodeId to = graph->links[i].to;

@@ -36,7 +36,7 @@ static bool stops_copies(const World *world, const ActiveDisturbance *disturbanc
 /* Returns PlannedDamage.stopping. */
 static uint64_t *stopping_nodes(const World *world, const FailureRecord *except)
 {
-    uint64_t *stopping = g_new0(uint64_t, world->words + 1);
+    uint64_t *stopping = world_new(world, uint64_t, world->words + 1);
     const GArray *disturbances = world->disturbances->list;
     SimTime latency = disturbances->len ? longest_latency(world) : 0;
     for (guint i = 0; i < disturbances->len; i++) {
@@ -77,8 +77,8 @@ PlannedDamage planned_damage(const World *world, const FailureRecord *except)
 {
     const Graph *graph = world->graph;
     g_assert(graph != NULL);
-    PlannedDamage damage = { g_new0(uint64_t, world->words + 1), stopping_nodes(world, except),
-                             g_new0(uint64_t, graph->first[graph->nodes] / 64 + 1) };
+    PlannedDamage damage = { world_new(world, uint64_t, world->words + 1), stopping_nodes(world, except),
+                             world_new(world, uint64_t, graph->first[graph->nodes] / 64 + 1) };
     g_autofree bool *has_divided = g_new0(bool, world->scenario->failures->len + 1);
 
     const GArray *absences = world->changes->absences;
@@ -103,11 +103,4 @@ PlannedDamage planned_damage(const World *world, const FailureRecord *except)
         }
     }
     return damage;
-}
-
-void planned_damage_clear(PlannedDamage *damage)
-{
-    g_free(damage->down);
-    g_free(damage->stopping);
-    g_free(damage->cut);
 }

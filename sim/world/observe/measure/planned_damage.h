@@ -9,8 +9,5 @@ typedef struct {
     uint64_t *cut;      /* one bit per directed link of the graph */
 } PlannedDamage;
 
-/* Needs World.graph.  Leaves out the section `except`, which may be NULL. */
+/* Needs World.graph.  Leaves out the section `except`, which may be NULL.  The run owns the bits. */
 PlannedDamage planned_damage(const World *world, const FailureRecord *except);
-
-void planned_damage_clear(PlannedDamage *damage);
-G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(PlannedDamage, planned_damage_clear)

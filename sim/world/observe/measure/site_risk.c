@@ -101,7 +101,7 @@ double site_risk_behind(const World *world)
         !any_failure_hits(world))
         return NAN;
 
-    g_auto(PlannedDamage) damage = planned_damage(world, NULL);
+    PlannedDamage damage = planned_damage(world, NULL);
     g_autofree SiteState *sites = g_new0(SiteState, world->sites->count);
     double nodes_down = 0;
     double failed_nodes = 0;

@@ -22,6 +22,7 @@ typedef struct {
 /* The counts of a step that is in use. */
 typedef struct {
     uint64_t *suspects; /* one bit per track */
+    uint32_t track_count;
     Counts of_track[];
 } StepCounts;
 
@@ -60,6 +61,7 @@ typedef struct {
 } Track;
 
 struct Slider {
+    const World *world; /* owns all memory */
     SimTime length;
     SimTime origin; /* when the first publication is due */
     uint32_t track_count, first_by_mean;
@@ -99,14 +101,23 @@ static void counts_empty(Counts *counts)
     *counts = (Counts){ .latency = counts->latency };
 }
 
+static void step_counts_free(gpointer data)
+{
+    StepCounts *counts = data;
+    for (uint32_t t = 0; t < counts->track_count; t++)
+        sparse_histogram_clear(&counts->of_track[t].latency);
+    g_free(counts);
+}
+
 static StepCounts *step_counts_take(Slider *slider)
 {
     if (slider->spares->len)
         return g_ptr_array_steal_index_fast(slider->spares, slider->spares->len - 1);
 
     StepCounts *counts = g_malloc0(sizeof *counts + slider->track_count * sizeof(Counts));
-    counts->suspects = g_new0(uint64_t, suspect_words(slider));
-    return counts;
+    counts->suspects = world_new(slider->world, uint64_t, suspect_words(slider));
+    counts->track_count = slider->track_count;
+    return world_own_with(slider->world, counts, step_counts_free);
 }
 
 static void step_unuse(Slider *slider, Step *step)
@@ -407,54 +418,33 @@ uint32_t slider_last_unserved(const Slider *slider, uint32_t track)
 
 /* ---- memory ---- */
 
-Slider *slider_new(SimTime length, uint32_t tracks, uint32_t first_by_mean)
+static void slider_free(gpointer data)
+{
+    Slider *slider = data;
+    for (uint32_t t = 0; t < slider->track_count; t++) {
+        sparse_histogram_clear(&slider->tracks[t].lossiest.counts.latency);
+        sparse_histogram_clear(&slider->tracks[t].slowest.counts.latency);
+    }
+    sparse_histogram_clear(&slider->sum.latency);
+    g_free(slider);
+}
+
+Slider *slider_new(const World *world, SimTime length, uint32_t tracks, uint32_t first_by_mean)
 {
     g_assert(length >= WINDOW_STEPS && tracks > 0);
     Slider *slider = g_new(Slider, 1);
-    *slider = (Slider){ .length = length,
+    *slider = (Slider){ .world = world,
+                        .length = length,
                         .track_count = tracks,
                         .first_by_mean = first_by_mean,
-                        .tracks = g_new(Track, tracks),
-                        .steps = g_array_new(FALSE, FALSE, sizeof(Step)),
-                        .windows = g_array_new(FALSE, FALSE, sizeof(Window)),
-                        .spares = g_ptr_array_new() };
+                        .tracks = world_new(world, Track, tracks),
+                        .steps = world_array_new(world, Step),
+                        .windows = world_array_new(world, Window),
+                        .spares = world_own(world, g_ptr_array_new()) };
 
     for (uint32_t t = 0; t < tracks; t++)
         slider->tracks[t] = (Track){
             .lossiest.window = NO_WINDOW, .slowest.window = NO_WINDOW, .last_unserved = -1, .last_served = -1
         };
-    return slider;
-}
-
-static void step_counts_free(const Slider *slider, StepCounts *counts)
-{
-    if (!counts)
-        return;
-
-    for (uint32_t t = 0; t < slider->track_count; t++)
-        sparse_histogram_clear(&counts->of_track[t].latency);
-    g_free(counts->suspects);
-    g_free(counts);
-}
-
-void slider_free(Slider *slider)
-{
-    if (!slider)
-        return;
-
-    for (guint s = 0; s < slider->steps->len; s++)
-        step_counts_free(slider, step_at(slider, s)->counts);
-    for (guint i = 0; i < slider->spares->len; i++)
-        step_counts_free(slider, slider->spares->pdata[i]);
-    for (uint32_t t = 0; t < slider->track_count; t++) {
-        sparse_histogram_clear(&slider->tracks[t].lossiest.counts.latency);
-        sparse_histogram_clear(&slider->tracks[t].slowest.counts.latency);
-    }
-
-    sparse_histogram_clear(&slider->sum.latency);
-    g_ptr_array_unref(slider->spares);
-    g_array_unref(slider->windows);
-    g_array_unref(slider->steps);
-    g_free(slider->tracks);
-    g_free(slider);
+    return world_own_with(world, slider, slider_free);
 }

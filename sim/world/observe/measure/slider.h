@@ -13,9 +13,8 @@ enum { WINDOW_STEPS = 10 };
 typedef struct Slider Slider;
 
 /* `length` is that of a window; SIM_NEVER makes the whole stream one.  The slowest window of the tracks from
- * `first_by_mean` on is that with the highest mean, whatever its 99th percentile. */
-Slider *slider_new(SimTime length, uint32_t tracks, uint32_t first_by_mean);
-void slider_free(Slider *slider);
+ * `first_by_mean` on is that with the highest mean, whatever its 99th percentile.  The run owns the result. */
+Slider *slider_new(const World *world, SimTime length, uint32_t tracks, uint32_t first_by_mean);
 
 /* Announces a publication.  Call it in the order of the times at which they are due. */
 void slider_expect(Slider *slider, SimTime due);
