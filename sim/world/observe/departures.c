@@ -3,15 +3,6 @@
 
 #include "world/observe/deliveries.h"
 
-void departures_add_late(World *world, const Publication *publication, NodeId member)
-{
-    const Subscriptions *subscriptions = subscriptions_of(world, publication);
-    SimTime published = publication->published;
-    SimTime departure = subscriptions ? period_at(&subscriptions->stays, member, published)->end
-                                      : own_node_uptime(world, member, published)->end;
-    departures_add(&world->observers.subtotals->departures, departure - published);
-}
-
 void departures_merge(DepartureTimes *into, const DepartureTimes *from)
 {
     for (int i = 0; i < DEPARTURE_BUCKETS; i++)

@@ -31,9 +31,6 @@ static inline void departures_add(DepartureTimes *departures, SimTime time)
     departures->counts[departure_bucket((double)time)]++;
 }
 
-/* Adds an expected member that did not stay until the deadline, and gets its copy after it. */
-void departures_add_late(World *world, const Publication *publication, NodeId member);
-
 void departures_merge(DepartureTimes *into, const DepartureTimes *from);
 
 /* Reports missed_by_departure, if members can depart. */

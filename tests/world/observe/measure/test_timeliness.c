@@ -33,8 +33,9 @@ static void the_record_answers_for_each_limit(void)
     last->slowest = latency_at(LATENCIES - 1);
 
     /* An evaluation leaves nothing to the next one. */
-    timeliness_evaluate(world, last);
-    timeliness_evaluate(world, last);
+    PublicationOutcome outcome = { .expected = last->expected, .latency = last->latency };
+    timeliness_evaluate(world, last, 0, &outcome);
+    timeliness_evaluate(world, last, 0, &outcome);
     sparse_histogram_clear(last->latency);
 
     for (SimTime limit = 0; limit < 10 * SIM_S; limit = timeliness_round_up(limit + 1)) {
