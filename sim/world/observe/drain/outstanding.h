@@ -25,6 +25,9 @@ typedef struct {
     bool gaps_have_copies; /* a copy of such a publication is in flight */
 } Outstanding;
 
+/* Returns one bit per node: it is up, or will restart between the two times, both included.  Free the bits. */
+uint64_t *nodes_reachable(const World *world, SimTime from, SimTime until);
+
 /* True if the protocol stores only publications that it still has to send or request. */
 bool kept_means_in_flight(const World *world);
 

@@ -93,23 +93,8 @@ SimTime catch_up_patience(const World *world)
 
 typedef struct {
     const LastingFailures *failures;
-    const GArray *sources; /* of NodeId, each once */
+    const Publications *publishing;
 } Prospects;
-
-static GArray *sources_find(World *world)
-{
-    GArray *sources = g_array_new(FALSE, FALSE, sizeof(NodeId));
-    g_autofree uint64_t *is_listed = g_new0(uint64_t, world->words);
-    for (guint i = 0; i < world->publishing->due->len; i++) {
-        NodeId source = publication_due(world, i)->public.source;
-        if (source >= world->nodes || bit_get(is_listed, source))
-            continue;
-
-        bit_set(is_listed, source);
-        g_array_append_val(sources, source);
-    }
-    return sources;
-}
 
 /* A candidate that is cut off from the root can get a new root, but that helps only if a source is on its side. */
 static bool candidate_may_help(const void *data, NodeId orphan, NodeId candidate, NodeId root)
@@ -123,8 +108,8 @@ static bool candidate_may_help(const void *data, NodeId orphan, NodeId candidate
     if (root_is_lost || lasting_failures_connect(lasting, candidate, root))
         return true;
 
-    for (guint i = 0; i < prospects->sources->len; i++)
-        if (lasting_failures_connect(lasting, candidate, g_array_index(prospects->sources, NodeId, i)))
+    for (uint32_t i = 0; i < prospects->publishing->source_count; i++)
+        if (lasting_failures_connect(lasting, candidate, prospects->publishing->source_nodes[i]))
             return true;
     return false;
 }
@@ -144,9 +129,7 @@ SimTime orphans_patience(World *world)
         !condition_holds(&subject, "protocol.kind = broker and protocol.retain is set"))
         return 0;
 
-    const LastingFailures *lasting = lasting_failures_find(world);
-    g_autoptr(GArray) sources = sources_find(world);
-    const Prospects prospects = { lasting, sources };
+    const Prospects prospects = { lasting_failures_find(world), world->publishing };
     const CandidateFilter filter = { candidate_may_help, &prospects };
 
     double longest = 0;

@@ -10,9 +10,9 @@
 #include "world/availability.h"
 #include "world/kept.h"
 #include "world/live/live_overlay.h"
-#include "world/observe/drain/contact_tree.h"
 #include "world/observe/drain/lasting_failures.h"
 #include "world/observe/drain/patience.h"
+#include "world/observe/forest.h"
 #include "world/publications.h"
 #include "world/transport/disturbance.h"
 
@@ -30,13 +30,19 @@ typedef struct {
     bool is_new;
 } Sender;
 
+/* The place of a node in the tree through which nodes learn of their contacts (ContactRules.parent). */
+typedef struct {
+    NodeId root;         /* NODE_NONE if lasting failures leave it no path to a root */
+    uint32_t first, end; /* the preorder numbers of its subtree; its own is `first` */
+} TreePlace;
+
 typedef struct {
     World *world;
     const ContactRules *rules;
     const LastingFailures *failures;
-    const Graph *graph;      /* NULL if any two nodes can be contacts */
-    const ContactTree *tree; /* unless it is NULL, it decides which of them can */
-    uint64_t *present;       /* one bit per node: it takes part in later contacts */
+    const Graph *graph;    /* NULL if any two nodes can be contacts */
+    const TreePlace *tree; /* unless it is NULL, it decides which of them can */
+    uint64_t *present;     /* one bit per node: it takes part in later contacts */
     int64_t futile_pairs_left;
 
     /* The search for one publication, or one of its packets. */
@@ -68,6 +74,34 @@ static Graph *views_as_graph(const World *world)
     return edges_graph(&edges, world->nodes);
 }
 
+/* Returns the place of each node.  Free the array. */
+static TreePlace *contact_tree(World *world, const ContactRules *rules, const LastingFailures *lasting)
+{
+    TreePlace *places = g_new(TreePlace, world->nodes);
+    g_autofree NodeId *senders = g_new(NodeId, world->nodes);
+    for (NodeId v = 0; v < world->nodes; v++) {
+        NodeId parent = rules->parent(&(Node){ world, v });
+        bool connects = lasting_failures_connect(lasting, v, parent);
+        places[v] = (TreePlace){ .root = connects && parent == v ? v : NODE_NONE };
+        senders[v] = connects && parent != v ? parent + 1 : 0;
+    }
+
+    g_autofree uint32_t *below = nodes_below(senders, world->nodes);
+    g_autoptr(GArray) order = depth_first_order(senders, below, world->nodes);
+    for (guint i = 0; i < order->len; i++) {
+        NodeId v = g_array_index(order, NodeId, i);
+        places[v] = (TreePlace){ places[senders[v] ? senders[v] - 1 : v].root, i, i + below[v] + 1 };
+    }
+    return places;
+}
+
+/* True if `learner` can learn of `other`.  Both must have a root.  Only a root learns of its own descendants. */
+static bool tree_introduces(const TreePlace *tree, NodeId learner, NodeId other)
+{
+    bool is_descendant = tree[learner].first < tree[other].first && tree[other].first < tree[learner].end;
+    return tree[learner].root == tree[other].root && (tree[learner].root == learner || !is_descendant);
+}
+
 /* ---- one link ---- */
 
 static TransferMode transfer_find(const Search *search, const Sender *sender, NodeId to)
@@ -79,7 +113,7 @@ static TransferMode transfer_find(const Search *search, const Sender *sender, No
     Message payload = node_message(&sending, sender->piece.publication, sender->piece.hops, 0);
     if (lasting_failures_block(search->failures, from, to, &payload) || !node_link_leads(&sending, from, to))
         return TRANSFER_NEVER;
-    if (search->tree && !contact_tree_introduces(search->tree, to, from))
+    if (search->tree && !tree_introduces(search->tree, to, from))
         return TRANSFER_NEVER;
 
     Encounter encounter = { .sender = &sending,
@@ -197,7 +231,7 @@ static uint64_t *present_nodes(const Search *search)
     const World *world = search->world;
     uint64_t *present = g_memdup2(lasting_failures_spared(search->failures), world->words * sizeof *present);
     for (NodeId v = 0; search->tree && v < world->nodes; v++)
-        if (!contact_tree_has(search->tree, v))
+        if (search->tree[v].root == NODE_NONE)
             bit_clear(present, v);
     return present;
 }
@@ -232,7 +266,7 @@ Awaited slow_contacts_find(World *world, const Outstanding *left, AwaitedTest *i
     Search search = { .world = world, .rules = rules, .failures = lasting };
 
     if (rules->parent) {
-        g_autoptr(ContactTree) tree = contact_tree_new(world, rules, lasting);
+        g_autofree TreePlace *tree = contact_tree(world, rules, lasting);
         search.tree = tree;
         return search_all(search, left, is_enough);
     }

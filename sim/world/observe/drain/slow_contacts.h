@@ -3,7 +3,7 @@
  *
  * For each publication, a breadth-first search begins at the nodes that store it.  It follows the links on which the
  * protocol would send it, unless a failure blocks them for good.  On a dynamic overlay, it uses the present links.
- * If nodes learn of each other through a tree, it tries all pairs that can meet in this way (contact_tree.h). */
+ * If nodes learn of each other through a tree, it tries all pairs that can meet in this way. */
 #pragma once
 #include "world/observe/drain/outstanding.h"
 

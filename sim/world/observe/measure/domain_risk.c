@@ -6,6 +6,7 @@
 
 #include "world/availability.h"
 #include "world/changes.h"
+#include "world/observe/forest.h"
 #include "world/observe/measure/planned_damage.h"
 
 /* One search follows so many failures at once, each in one bit of a word.  The last bit stands for no failure. */
@@ -22,32 +23,6 @@ typedef struct {
 static bool can_hit(const FailureRecord *record, NodeId node)
 {
     return !record->candidates || bit_get(record->candidates, node);
-}
-
-/* Returns the nodes that got a copy, in the order of a depth-first search from the sources.  Free the array. */
-static GArray *depth_first_order(const NodeId *senders, const uint32_t *below, uint32_t nodes)
-{
-    /* Lists of the children, with the same numbers as `senders`. */
-    g_autofree NodeId *children = g_new0(NodeId, nodes), *siblings = g_new0(NodeId, nodes);
-    g_autoptr(GArray) stack = g_array_new(FALSE, FALSE, sizeof(NodeId));
-    for (NodeId v = 0; v < nodes; v++) {
-        if (senders[v]) {
-            siblings[v] = children[senders[v] - 1];
-            children[senders[v] - 1] = v + 1;
-        } else if (below[v]) {
-            g_array_append_val(stack, v);
-        }
-    }
-
-    GArray *order = g_array_new(FALSE, FALSE, sizeof(NodeId));
-    while (stack->len) {
-        NodeId v = g_array_index(stack, NodeId, stack->len - 1);
-        g_array_set_size(stack, stack->len - 1);
-        g_array_append_val(order, v);
-        for (NodeId child = children[v]; child; child = siblings[child - 1])
-            g_array_append_vals(stack, &(NodeId){ child - 1 }, 1);
-    }
-    return order;
 }
 
 /* Returns a DomainWeight for each domain.  Free the array. */
