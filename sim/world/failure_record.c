@@ -1,12 +1,19 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "world/failure_record.h"
 
-#include "core/hash.h"
+#include "core/compare.h"
 #include "scenario/effect/effects.h"
 #include "scenario/failure_times.h"
 #include "world/changes.h"
 #include "world/origin.h"
 #include "world/transport/cut.h"
+#include "world/transport/pair_table.h"
+
+int compare_periods(const void *a, const void *b)
+{
+    const FailurePeriod *x = a, *y = b;
+    return COMPARE(x->begin, y->begin) ?: COMPARE(x->end, y->end);
+}
 
 /* ---- the keys of a section ---- */
 
@@ -45,35 +52,29 @@ static bool any_hits_overlay(const World *world)
     return false;
 }
 
-static uint64_t pair_key(NodeId a, NodeId b)
-{
-    return (uint64_t)MIN(a, b) << 32 | MAX(a, b);
-}
-
 static void index_outside_cuts(World *world)
 {
     Changes *changes = world->changes;
-    changes->outside_cuts = world_own(world, g_hash_table_new_full(hash_u64, g_int64_equal, g_free, NULL));
+    changes->outside_cuts = world_own(world, pair_table_new());
     for (guint i = 0; i < changes_count(changes); i++) {
         const Change *change = change_at(changes, i);
         if (!change_is_of_pair(change) || change->up || !is_outside_overlay(world, record_of_change(world, change)))
             continue;
 
-        uint64_t key = pair_key(change->node, change->other);
-        if (!g_hash_table_contains(changes->outside_cuts, &key))
-            g_hash_table_insert(changes->outside_cuts, g_memdup2(&key, sizeof key),
-                                world_own(world, g_ptr_array_new()));
-        g_ptr_array_add(g_hash_table_lookup(changes->outside_cuts, &key), &changes->records[change->section]);
+        NodeId low = MIN(change->node, change->other), high = MAX(change->node, change->other);
+        GPtrArray **records = pair_table_get(changes->outside_cuts, low, high, sizeof(GPtrArray *));
+        if (!*records)
+            *records = world_own(world, g_ptr_array_new());
+        g_ptr_array_add(*records, &changes->records[change->section]);
     }
 }
 
 void failure_records_drop_at_cut(const World *world, NodeId from, NodeId to)
 {
     GHashTable *cuts = world->changes->outside_cuts;
-    uint64_t key = pair_key(from, to);
-    const GPtrArray *records = cuts ? g_hash_table_lookup(cuts, &key) : NULL;
-    for (guint i = 0; records && i < records->len; i++) {
-        FailureRecord *record = records->pdata[i];
+    GPtrArray **records = cuts ? pair_table_find(cuts, MIN(from, to), MAX(from, to)) : NULL;
+    for (guint i = 0; records && i < (*records)->len; i++) {
+        FailureRecord *record = (*records)->pdata[i];
         if (record->first_hit <= world->now && world->now < record->period.end)
             failure_record_drop(record);
     }
