@@ -17,9 +17,3 @@ void signals_grow(Signals *signals)
     signals->list = longer;
     signals->size = size;
 }
-
-void signals_clear(Signals *signals)
-{
-    big_free(signals->list, signals->size, sizeof(Signal));
-    *signals = (Signals){ 0 };
-}

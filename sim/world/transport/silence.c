@@ -3,27 +3,13 @@
 
 #include "world/availability.h"
 #include "world/modules.h"
+#include "world/transport/pair_table.h"
 
 /* The period in which a crashed node ignores one connection. */
 typedef struct {
     SimTime begin, end;
+    bool has_begun;
 } Wait;
-
-/* The table of a node maps each sender to its latest Wait.  Only the node's thread uses it. */
-static Wait *wait_get(const World *world, NodeId down, NodeId sender)
-{
-    GHashTable **waits = &world->silences[down];
-    if (!*waits)
-        *waits = world_own(world, g_hash_table_new_full(NULL, NULL, NULL, g_free));
-
-    Wait *wait = g_hash_table_lookup(*waits, GUINT_TO_POINTER(sender));
-    if (!wait) {
-        wait = g_new(Wait, 1);
-        *wait = (Wait){ -1, -1 };
-        g_hash_table_insert(*waits, GUINT_TO_POINTER(sender), wait);
-    }
-    return wait;
-}
 
 SimTime silence_before_reset(World *world, NodeId sender, NodeId down)
 {
@@ -31,17 +17,21 @@ SimTime silence_before_reset(World *world, NodeId sender, NodeId down)
     if (!outage || outage->graceful)
         return 0;
 
+    /* The table of a node has the latest Wait of each sender.  Only the node's thread uses it. */
+    if (!world->silences[down])
+        world->silences[down] = world_own(world, pair_table_new());
+
     /* Messages that were in flight when the sender gave up belong to the same connection. */
     SimTime round_trip = world_latency(world, sender, down) + world_latency(world, down, sender);
-    Wait *wait = wait_get(world, down, sender);
-    bool continues = wait->begin >= MAX(outage->begin, 0) && world->now - round_trip < wait->end &&
+    Wait *wait = pair_table_get(world->silences[down], sender, down, sizeof *wait);
+    bool continues = wait->has_begun && wait->begin >= MAX(outage->begin, 0) && world->now - round_trip < wait->end &&
                      up_during(world, sender, wait->begin, world->now);
     if (continues)
         return MAX(wait->end - world->now, 0);
 
     /* The sender's timeout includes the travel of the message and of the reset. */
     SimTime timeout = world_after(world, MAX(world->scenario->network.connection_timeout - round_trip, 0));
-    *wait = (Wait){ world->now, MIN(timeout, outage->end) };
+    *wait = (Wait){ world->now, MIN(timeout, outage->end), true };
     if (timeout < outage->end && timeout >= world->warmup && timeout <= world->end)
         world->seen.connections_broken += up_during(world, sender, world->now, timeout);
     return wait->end - world->now;

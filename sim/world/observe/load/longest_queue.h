@@ -3,8 +3,8 @@
 #pragma once
 #include "world/world_private.h"
 
-/* The number of messages that all threads have sent.  `world` is that of the whole run, and its threads must wait. */
-uint64_t messages_sent_so_far(World *world);
+/* The sum of the counters of all threads.  `world` is that of the whole run, and its threads must wait. */
+Counters counters_so_far(World *world);
 
 /* If queued messages take a large part of the memory of this process, returns a sentence that names the longest queue;
  * free it.  Otherwise returns NULL.  Looks at every node.  The threads must wait. */
