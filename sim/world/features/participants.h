@@ -17,9 +17,14 @@ static inline bool has_outsiders(const World *world)
     return world->participants.is_member != NULL;
 }
 
+static inline NodeId member_at(const Members *members, uint32_t i)
+{
+    return G_UNLIKELY(members->members != NULL) ? members->members[i] : i;
+}
+
 static inline NodeId participant_at(const World *world, uint32_t i)
 {
-    return G_UNLIKELY(world->participants.members != NULL) ? world->participants.members[i] : i;
+    return member_at(&world->participants, i);
 }
 
 /* Returns neighbor number i of a participant in a complete overlay. */

@@ -13,7 +13,6 @@ const char *part_after(const char *name, const char *metric);
 /* True if a row of this metric, such as load_max[nodes.NAME], has the fact.  NULL: if any of its rows has. */
 bool row_has_fact(const Metric *metric, const char *row, MetricFactKind fact);
 
-void measures_report(World *world);
 void ratios_report(World *world);
 
 /* Adds a row to the table `series`.  `time` is an engine time, and `name` must live as long as the result. */
