@@ -12,19 +12,9 @@
 
 /* ---- one row ---- */
 
-static bool has_failure_with(const Scenario *scenario, Trait trait)
-{
-    for (guint i = 0; i < scenario->failures->len; i++) {
-        const Part *failure = scenario->failures->pdata[i];
-        if (failure->config && part_has_trait(scenario, failure, trait))
-            return true;
-    }
-    return false;
-}
-
 bool scenario_cuts_links(const Scenario *scenario)
 {
-    return has_failure_with(scenario, TRAIT_CUTS_LINKS);
+    return failures_have_trait(scenario, TRAIT_CUTS_LINKS);
 }
 
 bool scenario_has_loss_rate(const Scenario *scenario)
@@ -38,7 +28,7 @@ bool scenario_has_loss_rate(const Scenario *scenario)
 
 static bool loses_at_random(const Scenario *scenario)
 {
-    return scenario_has_loss_rate(scenario) || has_failure_with(scenario, TRAIT_LOSES_MESSAGES);
+    return scenario_has_loss_rate(scenario) || failures_have_trait(scenario, TRAIT_LOSES_MESSAGES);
 }
 
 bool scenario_loses_messages(const Scenario *scenario)

@@ -356,6 +356,16 @@ bool protocol_has_trait_everywhere(const Scenario *scenario, Trait trait)
     return true;
 }
 
+bool failures_have_trait(const Scenario *scenario, Trait trait)
+{
+    for (guint i = 0; i < scenario->failures->len; i++) {
+        const Part *failure = scenario->failures->pdata[i];
+        if (failure->config && part_has_trait(scenario, failure, trait))
+            return true;
+    }
+    return false;
+}
+
 char *protocols_with_trait(Trait trait)
 {
     g_autoptr(GPtrArray) items = g_ptr_array_new_with_free_func(g_free);

@@ -58,6 +58,8 @@ bool part_has_trait(const Scenario *scenario, const Part *part, Trait trait);
 bool protocol_has_trait(const Scenario *scenario, Trait trait);
 bool protocol_has_trait_everywhere(const Scenario *scenario, Trait trait);
 
+bool failures_have_trait(const Scenario *scenario, Trait trait); /* true if at least one has it */
+
 /* Describes a section of the type `section`, such as "network", that has no name.  For any other type, the result has
  * only the scenario. */
 Subject subject_unnamed(const Scenario *scenario, const char *section);
