@@ -12,8 +12,10 @@
 #include "report/stored/estimator.h"
 #include "report/stored/absence.h"
 #include "report/stored/headline.h"
+#include "report/stored/row_facts.h"
 #include "report/stored/times.h"
 #include "report/stored/unmeasured.h"
+#include "report/stored/validity.h"
 #include "scenario/own/time_metrics.h"
 
 #define OLD_EVENT "" /* in Samples.goal_facts, in place of a metric: the row has an event, but no windows */
@@ -267,7 +269,11 @@ GArray *verdict_runs(const Expect *goal, const Samples *samples, const RowVerdic
 Exposure verdict_exposure(const Samples *samples, const RowVerdict *verdict)
 {
     RowId row = verdict->row;
-    if (verdict->times)
-        return goal_share_exposure(verdict->goal.metric, samples, row);
-    return samples_exposure(samples, row.variant, row.point, verdict->goal.metric);
+    Exposure exposure = samples_exposure(samples, row.variant, row.point, verdict->goal.metric);
+    if (verdict->times) {
+        /* A ratio can be exact although the times are random. */
+        exposure.is_deterministic &= row_is_deterministic(samples, row.variant, row.point);
+        exposure.shows_recovery = validity_shows_recovery(samples, row.variant, row.point);
+    }
+    return exposure;
 }

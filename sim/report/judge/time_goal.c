@@ -6,10 +6,8 @@
 #include "core/declared.h"
 #include "core/metric_text.h"
 #include "report/interval/delivery_interval.h"
-#include "report/stored/validity.h"
 #include "report/judge/departures.h"
 #include "report/judge/survivor_bias.h"
-#include "report/stored/row_facts.h"
 #include "report/stored/times.h"
 #include "report/stored/work.h"
 #include "scenario/own/time_metrics.h"
@@ -72,16 +70,6 @@ GArray *goal_shares(const Expect *goal, const char *percentile, const Samples *s
         run->value = run->denominator > 0 ? run->numerator / run->denominator : NAN;
     }
     return shares;
-}
-
-Exposure goal_share_exposure(const char *ratio, const Samples *samples, RowId row)
-{
-    /* A ratio can be exact although the times are random. */
-    Exposure exposure = samples_exposure(samples, row.variant, row.point, ratio);
-    exposure.is_deterministic &= row_is_deterministic(samples, row.variant, row.point);
-
-    exposure.shows_recovery = validity_shows_recovery(samples, row.variant, row.point);
-    return exposure;
 }
 
 char *goal_share_text(const Expect *goal, const RowVerdict *verdict)

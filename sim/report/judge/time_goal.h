@@ -15,7 +15,6 @@ Expect goal_as_share(const Expect *goal);
 /* Returns a Sample for each run of the row, with its share in time among the cases of `percentile`.  That is the goal's
  * metric, or the percentile of a window.  Free the array. */
 GArray *goal_shares(const Expect *goal, const char *percentile, const Samples *samples, RowId row);
-Exposure goal_share_exposure(const char *ratio, const Samples *samples, RowId row);
 
 /* Returns a text such as "90.4 % arrive within 400 ms", or "30.5 % arrive" for a verdict on the cases.  Returns NULL if the
  * verdict has no such share.  Free it. */
