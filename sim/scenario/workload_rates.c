@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* The peak load of the workloads.  Those that follow each other do not add up, so a stream has the same load whether it
- * is written as one section or as several. */
+/* The peak load of the workloads, and the upload that a child needs for it.  Workloads that follow each other do not add
+ * up, so a stream has the same load whether it is written as one section or as several. */
 #include <math.h>
 
 #include "core/children.h"
