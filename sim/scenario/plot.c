@@ -333,9 +333,10 @@ static void check_y_ranges(const Keys *keys, const Config *plot, const char *nam
                    g_strv_length(ranges), count, count > 1 ? "s" : "");
 
     const char *scale = ranges[1] ? NULL : keys_value(keys, "y-scale");
+    bool is_paired = g_strv_length(ranges) == named; /* one range for several metrics applies to those that it suits */
     for (guint i = 0; ranges[i]; i++)
         if (!ranges[1] || strcmp(ranges[i], "auto") != 0)
-            check_range(keys, "y-range", ranges[i], scale, i < named ? plot->names[i] : NULL);
+            check_range(keys, "y-range", ranges[i], scale, is_paired ? plot->names[i] : NULL);
 }
 
 static void check_look(const Keys *keys, const Config *plot, const char *name)

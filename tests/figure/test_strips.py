@@ -92,12 +92,12 @@ def choice() -> None:
     equal((is_drawn(), len(layout("all", "panel"))), (False, 9), "nine rows are drawn only on request")
 
     done = draw(CHAIN + "[variant long]; [variant short] workload.w.publications = 15; [variant early] "
-                "failure.f.at = 0 s; [plot all] " + STRIPS + "[plot none] variants = early; " + STRIPS +
-                "[plot list] x = time; y = interruption_ms, messages")
+                "failure.f.at = 0 s; [plot all] " + STRIPS + "[plot none] variants = early; " + STRIPS)
     check(not is_drawn() and "early" not in texts("all"), "so is a row without a value, which has no strip",
           str(texts("all")))
     check(any(words.endswith(" 15 s") for words in texts("all")), "a shorter stream says when it ends")
-    check("y = delivery_ratio" in done.stderr and "of its own" in done.stderr, "errors have a remedy", done.stderr)
+    said = done.stderr + banyan("check", scenario(CHAIN + "[plot list] x = time; y = interruption_ms, messages")).stderr
+    check("y = delivery_ratio" in said and "of its own" in said, "errors have a remedy", said)
 
     done = draw(CHAIN + "[record] series = no; [plot all] " + STRIPS)
     check(not is_drawn() and "series = yes" in done.stderr, "so have runs without the series", done.stderr)

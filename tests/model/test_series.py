@@ -78,9 +78,9 @@ def waiting_calls():
 
 
 def hints():
-    simulate(RPC, "plot p: x = time; y = rpc_delivered")
+    simulate(RPC, "metric answered: of = rpc_delivered; per = rpc_calls", "plot p: x = time; y = answered")
     done = banyan("plot", "out")
-    check("rpc_delivered" in done.stderr and "deliveries" not in done.stderr,
+    check("'answered' over time; use one of" in done.stderr and "deliveries" not in done.stderr,
           "a series that is always 0 is not offered", done)
 
 
