@@ -78,7 +78,7 @@ static guint usual_metric(const Samples *samples, const GArray *chosen, int at)
 {
     guint subject = choice_subject(samples, chosen);
     int latency = samples_find(samples->metrics, headline_has_window(samples) ? HEADLINE_LATENCY : LATENCY);
-    bool timed = latency >= 0 && samples_mean(samples, 0, (guint)MAX(at, 0), (guint)latency).count;
+    bool timed = latency >= 0 && samples_mean(samples, (RowId){ 0, (guint)MAX(at, 0) }, (guint)latency).count;
     return choice_varies(samples, subject) || !timed ? subject : (guint)latency;
 }
 
@@ -158,7 +158,7 @@ static double slowness_of(const Samples *samples, const Sensitivity *sensitivity
     for (uint32_t i = 0; i < plan->variant_count; i++) {
         RowId row;
         if (plan_find_row(plan, i, sensitivity->point, samples, &row))
-            measured += samples_value(samples, row.variant, row.point, "wall_s");
+            measured += samples_value(samples, row, "wall_s");
         estimated += world_seconds(plan->scenarios[i * plan->point_count + sensitivity->point]);
     }
     return measured > estimated ? measured / estimated : 1;

@@ -26,7 +26,7 @@ static double printed_imprecision(sqlite3 *db, const Plan *plan)
         metric = headline_metric(samples);
 
     samples_add_zeros(samples, metric);
-    Estimate mean = samples_reported(samples, 0, 0, metric);
+    Estimate mean = samples_reported(samples, (RowId){ 0, 0 }, metric);
     double wanted = plan->precision * (measure_is_share(metric) ? 1 : fabs(mean.value));
     bool is_always_zero = wanted == 0 && mean.variance == 0; /* no number of runs gives it a relative precision */
     double width = estimate_half_width(&mean), excess = width == 0 || is_always_zero ? 0 : width / wanted;

@@ -140,7 +140,7 @@ const char *plot_cell_metric(const PlotRoles *roles, const PlotCell *cell)
 
 JudgedCell plot_cell_judge(const Samples *samples, const PlotCell *cell, const char *metric)
 {
-    return cell_as_shown(samples, cell->variant, cell->point, plot_cell_name(cell, metric));
+    return cell_as_shown(samples, cell->row, plot_cell_name(cell, metric));
 }
 
 Estimate plot_cell_mean(const Samples *samples, const PlotRoles *roles, const PlotCell *cell)
@@ -150,7 +150,7 @@ Estimate plot_cell_mean(const Samples *samples, const PlotRoles *roles, const Pl
 
 Paint plot_cell_paint(const Samples *samples, const PlotRoles *roles, const PlotCell *cell)
 {
-    Paint paint = roles->curves_are_keys ? paint_of(cell->curve) : paint_of_variant(samples, cell->variant);
+    Paint paint = roles->curves_are_keys ? paint_of(cell->curve) : paint_of_variant(samples, cell->row.variant);
     paint.is_reference = cell->is_reference;
     return paint;
 }
@@ -183,15 +183,15 @@ guint plot_points_shown(const PlotRoles *roles)
     g_autofree bool *has_row = g_new0(bool, samples->variants->len *points);
     for (guint i = 0; i < roles->cells->len; i++) {
         const PlotCell *cell = plot_cell(roles, i);
-        has_variant[cell->variant] = true;
-        has_row[cell->variant * points + sweep_original(samples, cell->variant, cell->point)] = true;
+        has_variant[cell->row.variant] = true;
+        has_row[cell->row.variant * points + sweep_original(samples, cell->row)] = true;
     }
 
     guint count = 0;
     for (guint p = 0; p < points; p++) {
         bool is_shown = true;
         for (guint v = 0; v < samples->variants->len; v++)
-            is_shown &= !has_variant[v] || has_row[v * points + sweep_original(samples, v, p)];
+            is_shown &= !has_variant[v] || has_row[v * points + sweep_original(samples, (RowId){ v, p })];
         count += is_shown;
     }
     return count;
@@ -210,8 +210,8 @@ void plot_roles_tell(const PlotRoles *roles, PlotSheet *sheet)
 
     g_autoptr(GHashTable) seen = g_hash_table_new(NULL, NULL);
     for (guint i = 0; i < roles->cells->len; i++)
-        if (g_hash_table_add(seen, GUINT_TO_POINTER(plot_cell(roles, i)->point)))
-            g_array_append_val(sheet->points, plot_cell(roles, i)->point);
+        if (g_hash_table_add(seen, GUINT_TO_POINTER(plot_cell(roles, i)->row.point)))
+            g_array_append_val(sheet->points, plot_cell(roles, i)->row.point);
 
     for (guint i = 0; i < roles->cells->len; i++)
         if (plot_cell(roles, i)->is_reference)

@@ -67,7 +67,7 @@ static GPtrArray *metrics_of_consumers(const Samples *samples)
 {
     GPtrArray *metrics = g_ptr_array_new();
     FOR_ROWS (row, samples) {
-        g_autoptr(GPtrArray) consumers = account_consumers(samples, row.variant, row.point);
+        g_autoptr(GPtrArray) consumers = account_consumers(samples, row);
         for (guint i = 0; consumers->len > 1 && i < consumers->len; i++) {
             gpointer metric = (gpointer)account_metric(ACCOUNT_PROCESSED, consumers->pdata[i]);
             if (!g_ptr_array_find(metrics, metric, NULL))

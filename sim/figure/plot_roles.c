@@ -164,8 +164,8 @@ static bool has_value_at(const RoleAssignment *assignment, guint point)
     bool avoids_overload = assignment->ask->point && metric && metric_is_delivery_latency(measure_find(metric));
     for (guint v = 0; metric && v < assignment->variants->len; v++) {
         guint variant = index_at(assignment->variants, v);
-        if (samples_named(assignment->samples, variant, point, metric).count &&
-            !(avoids_overload && marks_of_row(assignment->samples, variant, point) & 1U << MARK_OVERLOADED))
+        if (samples_named(assignment->samples, (RowId){ variant, point }, metric).count &&
+            !(avoids_overload && marks_of_row(assignment->samples, (RowId){ variant, point }) & 1U << MARK_OVERLOADED))
             return true;
     }
     return false;
@@ -265,7 +265,8 @@ static int only_metric_of(const RoleAssignment *assignment, guint variant)
     for (int m = 0; assignment->roles->metrics[m]; m++) {
         bool has_value = false;
         for (guint p = 0; !has_value && p < assignment->samples->points->len; p++)
-            has_value = samples_named(assignment->samples, variant, p, assignment->roles->metrics[m]).count > 0;
+            has_value =
+                samples_named(assignment->samples, (RowId){ variant, p }, assignment->roles->metrics[m]).count > 0;
 
         if (has_value && found >= 0)
             return -1;
@@ -357,7 +358,8 @@ static void sort_worst_first(const RoleAssignment *assignment, const char *metri
     for (guint v = 0; v < assignment->variants->len; v++)
         for (guint p = 0; p < assignment->points->len; p++) {
             guint point = index_at(assignment->points, p);
-            double value = samples_value(assignment->samples, index_at(assignment->variants, v), point, metric);
+            double value =
+                samples_value(assignment->samples, (RowId){ index_at(assignment->variants, v), point }, metric);
             harm[key->places[point]] += known && known->better == BETTER_HIGHER ? -value : value;
         }
 
@@ -390,8 +392,7 @@ static bool ignores_key(const RoleAssignment *assignment, const PlotCell *cell, 
 {
     Role role = assignment->of_keys[key];
     bool names_it = role == ROLE_CURVES || (role == ROLE_PANELS && assignment->rules->x_names_rows);
-    return names_it && merges_rows(assignment) &&
-           !sweep_concerns_row(assignment->samples, cell->variant, cell->point, key);
+    return names_it && merges_rows(assignment) && !sweep_concerns_row(assignment->samples, cell->row, key);
 }
 
 /* Returns the key that names a cell in place of `key`: the zipped `kind` of its section, if this kind lacks the key. */
@@ -399,7 +400,7 @@ static guint naming_key(const RoleAssignment *assignment, const PlotCell *cell, 
 {
     const Samples *samples = assignment->samples;
     const SweepKey *swept = sweep_key(samples, key);
-    if (!swept->zipped || sweep_concerns_row(samples, cell->variant, cell->point, key))
+    if (!swept->zipped || sweep_concerns_row(samples, cell->row, key))
         return key;
 
     int kind = sweep_find_sibling(samples, swept, "kind");
@@ -436,7 +437,7 @@ static bool is_told_by_count(const RoleAssignment *assignment, guint key)
 static bool is_lacked_by_named_kind(const RoleAssignment *assignment, const PlotCell *cell, guint key)
 {
     const Samples *samples = assignment->samples;
-    if (!sweep_value_is_filler(samples, cell->point, key))
+    if (!sweep_value_is_filler(samples, cell->row.point, key))
         return false;
 
     int kind = sweep_find_sibling(samples, sweep_key(samples, key), "kind");
@@ -449,7 +450,7 @@ static char *words_of(const RoleAssignment *assignment, Role role, const PlotCel
     const Samples *samples = assignment->samples;
     GString *text = g_string_new("");
     if (assignment->of_variants == role)
-        g_string_append(text, samples_label(samples, cell->variant));
+        g_string_append(text, samples_label(samples, cell->row.variant));
 
     bool has_value = false;
     for (guint k = 0; k < samples->keys->len; k++)
@@ -463,9 +464,9 @@ static char *words_of(const RoleAssignment *assignment, Role role, const PlotCel
             continue;
 
         guint named = naming_key(assignment, cell, k);
-        const char *value = is_ignored && named == k
-                                ? SWEEP_ANY_VALUE
-                                : plot_value_name(sweep_key(samples, named), sweep_value(samples, cell->point, named));
+        const char *value = is_ignored && named == k ? SWEEP_ANY_VALUE
+                                                     : plot_value_name(sweep_key(samples, named),
+                                                                       sweep_value(samples, cell->row.point, named));
         if (with_keys)
             add_part(text, ", ", heading_of(sweep_key(samples, named)), ": ");
         g_string_append_printf(text, "%s%s", !with_keys && text->len ? ", " : "", value);
@@ -577,9 +578,7 @@ static void describe(RoleAssignment *assignment)
             assignment->of_variants = ROLE_FIXED;
     }
 
-    PlotCell first = { .variant = index_at(assignment->variants, 0),
-                       .point = index_at(assignment->points, 0),
-                       .set = "" };
+    PlotCell first = { .row = { index_at(assignment->variants, 0), index_at(assignment->points, 0) }, .set = "" };
     g_autofree char *fixed = words_of(assignment, ROLE_FIXED, &first, true);
     g_autoptr(GString) followers = g_string_new("");
     GString *where = g_string_new(fixed), *by = g_string_new("");
@@ -608,11 +607,11 @@ static guint number_of(const RoleAssignment *assignment, Role role, GHashTable *
 {
     GPtrArray *names = role == ROLE_CURVES ? assignment->roles->names : assignment->roles->titles;
     g_autoptr(GString) identity = g_string_new(assignment->of_sets == role ? cell->set : "");
-    g_string_append_printf(identity, " %u %u", assignment->of_variants == role ? cell->variant : 0,
+    g_string_append_printf(identity, " %u %u", assignment->of_variants == role ? cell->row.variant : 0,
                            assignment->of_metrics == role ? cell->y : 0);
     for (guint k = 0; k < assignment->samples->keys->len; k++)
         if (assignment->of_keys[k] == role && !ignores_key(assignment, cell, k))
-            g_string_append_printf(identity, " %u:%u", k, sweep_key(assignment->samples, k)->places[cell->point]);
+            g_string_append_printf(identity, " %u:%u", k, sweep_key(assignment->samples, k)->places[cell->row.point]);
 
     const guint *found = g_hash_table_lookup(known, identity->str);
     if (found)
@@ -626,7 +625,8 @@ static guint number_of(const RoleAssignment *assignment, Role role, GHashTable *
 /* The index of the cell's value on its x axis; 0 if the figure has no such axis. */
 static guint place_on_axis(const PlotRoles *roles, const PlotCell *cell)
 {
-    return roles->x_keys->len ? sweep_key(roles->samples, index_at(roles->x_keys, cell->x))->places[cell->point] : 0;
+    return roles->x_keys->len ? sweep_key(roles->samples, index_at(roles->x_keys, cell->x))->places[cell->row.point]
+                              : 0;
 }
 
 /* Adds the cell on the axis of its variant, or else on all axes, unless `known` has the same runs at that place. */
@@ -634,13 +634,13 @@ static void add_cell(const RoleAssignment *assignment, GHashTable *known, PlotCe
 {
     PlotRoles *roles = assignment->roles;
     bool has_axis = roles->x_keys->len && !assignment->rules->x_names_rows;
-    guint original = merges_rows(assignment) ? sweep_original(roles->samples, cell.variant, cell.point) : cell.point;
+    guint original = merges_rows(assignment) ? sweep_original(roles->samples, cell.row) : cell.row.point;
 
     for (cell.x = 0; cell.x < (has_axis ? roles->x_keys->len : 1); cell.x++) {
         if (has_axis && own_axis >= 0 && (guint)own_axis != cell.x)
             continue;
 
-        char *identity = g_strdup_printf("%u %u %u %u %u %u %u %s", cell.variant, original, cell.curve, cell.panel,
+        char *identity = g_strdup_printf("%u %u %u %u %u %u %u %s", cell.row.variant, original, cell.curve, cell.panel,
                                          cell.y, cell.x, has_axis ? place_on_axis(roles, &cell) : 0, cell.set);
         if (g_hash_table_add(known, identity))
             g_array_append_val(roles->cells, cell);
@@ -659,13 +659,12 @@ static void make_cells(const RoleAssignment *assignment)
         int own_metric = only_metric_of(assignment, index_at(assignment->variants, v));
         for (guint p = 0; p < assignment->points->len; p++)
             for (guint i = 0; i < assignment->sets->len * metric_count; i++) {
-                PlotCell cell = { .variant = index_at(assignment->variants, v),
-                                  .point = index_at(assignment->points, p),
+                PlotCell cell = { .row = { index_at(assignment->variants, v), index_at(assignment->points, p) },
                                   .y = i % metric_count,
                                   .set = assignment->sets->pdata[i / metric_count] };
                 if (assignment->of_metrics == ROLE_FOLLOWS && cell.y != (guint)own_metric)
                     continue;
-                if (plot_variant_lacks_set(assignment->samples, cell.variant, cell.set))
+                if (plot_variant_lacks_set(assignment->samples, cell.row.variant, cell.set))
                     continue;
 
                 cell.label = intern_taken(words_of(assignment, ROLE_CURVES, &cell, true));
@@ -682,11 +681,11 @@ static void mark_references(PlotRoles *roles)
     for (guint first = 0, end = 0; first < roles->cells->len; first = end) {
         end = plot_curve_end(roles, first);
         const PlotCell *head = plot_cell(roles, first);
-        guint original = sweep_original(roles->samples, head->variant, head->point);
+        guint original = sweep_original(roles->samples, head->row);
 
         bool is_constant = true;
         for (const PlotCell *cell = head; cell < head + (end - first); cell++)
-            is_constant &= sweep_original(roles->samples, cell->variant, cell->point) == original;
+            is_constant &= sweep_original(roles->samples, cell->row) == original;
 
         for (guint i = first; i < end; i++)
             g_array_index(roles->cells, PlotCell, i).is_reference = is_constant && end > first + 1;
@@ -724,10 +723,10 @@ static guint worst_curve(const RoleAssignment *assignment)
 {
     Samples *samples = assignment->samples;
     guint variant = index_at(assignment->variants, 0);
-    guint worst = sweep_original(samples, variant, plot_worst_point(samples, assignment->points, variant));
+    guint worst = sweep_original(samples, (RowId){ variant, plot_worst_point(samples, assignment->points, variant) });
 
     guint i = 0;
-    while (sweep_original(samples, variant, plot_cell(assignment->roles, i)->point) != worst)
+    while (sweep_original(samples, (RowId){ variant, plot_cell(assignment->roles, i)->row.point }) != worst)
         i++;
     return plot_cell(assignment->roles, i)->curve;
 }

@@ -336,7 +336,7 @@ PlotSheet *plot_sequence(Samples *samples, const PlotAsk *ask)
     g_autoptr(PlotRoles) roles = ask->at ? plot_roles(samples, &one, &(RoleRules){ .most_curves = G_MAXUINT,
         .most_panels = 1, .most_parts = G_MAXUINT }) : NULL;
     if (samples->error) return NULL;
-    guint point = roles ? plot_cell(roles, roles->cells->len - 1)->point : samples->points->len - 1;
+    guint point = roles ? plot_cell(roles, roles->cells->len - 1)->row.point : samples->points->len - 1;
     return plot_sequence_of(samples, ask, ask->of ? (guint)samples_find(samples->variants, ask->of) : 0, point);
 }
 

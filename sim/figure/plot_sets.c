@@ -74,7 +74,7 @@ bool plot_variant_lacks_set(const Samples *samples, guint variant, const char *s
 {
     const char *load = plot_cell_name(&(PlotCell){ .set = set }, "load_mean");
     for (guint point = 0; point < samples->points->len; point++)
-        if (samples_named(samples, variant, point, load).count)
+        if (samples_named(samples, (RowId){ variant, point }, load).count)
             return false;
     return *set && samples_has_value(samples, load);
 }

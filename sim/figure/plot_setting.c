@@ -51,9 +51,9 @@ gint64 plot_recorded_run(Samples *samples, guint variant, guint point, const cha
     return id ? *id : -1;
 }
 
-sqlite3_stmt *plot_cell_query(Samples *samples, guint variant, guint point, const char *sql, const char *name)
+sqlite3_stmt *plot_cell_query(Samples *samples, RowId row, const char *sql, const char *name)
 {
-    return query_new(samples, sql, "sss", samples_variant(samples, variant), samples_point(samples, point), name);
+    return query_new(samples, sql, "sss", samples_variant(samples, row.variant), samples_point(samples, row.point), name);
 }
 
 char **plot_answer(Samples *samples)
@@ -107,7 +107,7 @@ guint plot_telling_point(Samples *samples, const GArray *points, const GArray *v
         guint point = g_array_index(points, guint, i);
         double least = NAN, most = NAN;
         for (guint v = 0; v < variants->len; v++) {
-            double mean = samples_mean(samples, g_array_index(variants, guint, v), point, metric).value;
+            double mean = samples_mean(samples, (RowId){ g_array_index(variants, guint, v), point }, metric).value;
             least = fmin(least, mean), most = fmax(most, mean);
         }
         if (most - least > widest + 1e-9) widest = most - least, best = point;
@@ -121,7 +121,7 @@ guint plot_worst_point(Samples *samples, const GArray *points, guint variant)
     if (!samples->metrics->len) return worst;
     double sign = measure_better(samples_metric(samples, metric)) == BETTER_HIGHER ? -1 : 1, most = -INFINITY;
     for (guint i = 0; i < points->len; i++) {
-        double harm = sign * samples_mean(samples, variant, g_array_index(points, guint, i), metric).value;
+        double harm = sign * samples_mean(samples, (RowId){ variant, g_array_index(points, guint, i) }, metric).value;
         if (harm >= most) most = harm, worst = g_array_index(points, guint, i);
     }
     return worst;

@@ -20,7 +20,7 @@ guint plot_main_point(Samples *samples);
 char **plot_answer(Samples *samples);
 
 /* Starts the query `sql`, which has three parameters: the variant, the sweep point, and `name`. */
-sqlite3_stmt *plot_cell_query(Samples *samples, guint variant, guint point, const char *sql, const char *name);
+sqlite3_stmt *plot_cell_query(Samples *samples, RowId row, const char *sql, const char *name);
 
 /* Returns the index of a metric.  If no run has a value, returns -1 and sets samples->error. */
 int plot_metric(Samples *samples, const char *name);

@@ -41,11 +41,10 @@ static void add_swept_values(GString *out, const Samples *samples, guint point, 
 }
 
 /* Adds a line with the names of a variant, a sweep point and a metric, followed by `count` numbers. */
-static void add_line(GString *out, const Samples *samples, guint variant, guint point, guint metric,
-                     const double *values, guint count)
+static void add_line(GString *out, const Samples *samples, RowId row, guint metric, const double *values, guint count)
 {
-    add_text(out, samples_variant(samples, variant));
-    add_text(out, samples_point(samples, point));
+    add_text(out, samples_variant(samples, row.variant));
+    add_text(out, samples_point(samples, row.point));
     add_text(out, samples_metric(samples, metric));
     for (guint i = 0; i < count; i++) add_value(out, values[i]);
     g_string_append_c(out, '\n');
@@ -55,13 +54,13 @@ char *export_csv(const Samples *samples, const GArray *chosen)
 {
     GString *out = g_string_new("variant,point,metric,mean,ci_low,ci_high,n,min,max,pooled\n");
     FOR_ROWS (row, samples) {
-        g_autoptr(GArray) fields = samples_fields(samples, row.variant, row.point, chosen);
+        g_autoptr(GArray) fields = samples_fields(samples, row, chosen);
         for (guint i = 0; i < fields->len; i++) {
             guint m = g_array_index(fields, guint, i);
-            Estimate mean = samples_mean(samples, row.variant, row.point, m);
+            Estimate mean = samples_mean(samples, row, m);
             double values[] = { mean.value, mean.low, mean.high, (double)mean.count, mean.least, mean.most,
-                                samples_cell(samples, row.variant, row.point, m)->pooled.value };
-            add_line(out, samples, row.variant, row.point, m, values, G_N_ELEMENTS(values));
+                                samples_cell(samples, row, m)->pooled.value };
+            add_line(out, samples, row, m, values, G_N_ELEMENTS(values));
         }
     }
     return g_string_free(out, FALSE);
@@ -117,11 +116,10 @@ static const double shares[] = { 0.1, 0.5, 0.9 };
 /* The ranks that enclose a quantile of `count` values.  Most metrics have the same count. */
 typedef struct { guint count; bool enclosed; size_t low, high; double coverage; } QuantileRanks;
 
-static void write_quantiles(const Samples *samples, guint variant, guint point, guint metric, QuantileRanks *ranks,
-                            GString *out)
+static void write_quantiles(const Samples *samples, RowId row, guint metric, QuantileRanks *ranks, GString *out)
 {
     guint count;
-    g_autofree double *sorted = samples_sorted(samples, variant, point, metric, &count);
+    g_autofree double *sorted = samples_sorted(samples, row, metric, &count);
     if (!count || metric_is_of_machine(samples_metric(samples, metric))) return;
     for (size_t i = 0; i < G_N_ELEMENTS(shares); i++) {
         QuantileRanks *r = &ranks[i];
@@ -133,7 +131,7 @@ static void write_quantiles(const Samples *samples, guint variant, guint point, 
         size_t rank = (size_t)ceil(shares[i] * count);
         double values[] = { shares[i], sorted[rank - 1], r->enclosed ? sorted[r->low - 1] : NAN,
                             r->enclosed ? sorted[r->high - 1] : NAN, r->coverage, count };
-        add_line(out, samples, variant, point, metric, values, G_N_ELEMENTS(values));
+        add_line(out, samples, row, metric, values, G_N_ELEMENTS(values));
     }
 }
 
@@ -142,9 +140,9 @@ char *export_quantiles(const Samples *samples)
     GString *out = g_string_new("variant,point,metric,quantile,value,ci_low,ci_high,coverage,n\n");
     QuantileRanks ranks[G_N_ELEMENTS(shares)] = { 0 };
     FOR_ROWS (row, samples) {
-        g_autoptr(GArray) fields = samples_fields(samples, row.variant, row.point, NULL);
+        g_autoptr(GArray) fields = samples_fields(samples, row, NULL);
         for (guint i = 0; i < fields->len; i++)
-            write_quantiles(samples, row.variant, row.point, g_array_index(fields, guint, i), ranks, out);
+            write_quantiles(samples, row, g_array_index(fields, guint, i), ranks, out);
     }
     return g_string_free(out, FALSE);
 }
@@ -165,18 +163,18 @@ static GArray *columns_of(const Samples *samples)
 }
 
 /* Writes one line for each replication of a variant at a sweep point.  Skips replications without results. */
-static void write_runs(const Samples *samples, guint variant, guint point, char **paths, GArray *columns, GString *out)
+static void write_runs(const Samples *samples, RowId row, char **paths, GArray *columns, GString *out)
 {
     MetricColumn *all = (MetricColumn *)(void *)columns->data;
     for (guint i = 0; i < columns->len; i++)
-        all[i].next = samples_of(samples, variant, point, all[i].metric, &all[i].count);
+        all[i].next = samples_of(samples, row, all[i].metric, &all[i].count);
     for (;;) {
         uint64_t replication = UINT64_MAX;
         for (guint i = 0; i < columns->len; i++)
             if (all[i].count) replication = MIN(replication, all[i].next->replication);
         if (replication == UINT64_MAX) return;
-        add_text(out, samples_variant(samples, variant));
-        add_swept_values(out, samples, point, paths);
+        add_text(out, samples_variant(samples, row.variant));
+        add_swept_values(out, samples, row.point, paths);
         g_string_append_printf(out, ",%u", (uint32_t)replication);
         for (MetricColumn *c = all; c < all + columns->len; c++) {
             double value = NAN;
@@ -198,6 +196,6 @@ char *export_runs(const Samples *samples)
         add_text(out, samples_metric(samples, g_array_index(columns, MetricColumn, i).metric));
     g_string_append_c(out, '\n');
     FOR_ROWS (row, samples)
-        write_runs(samples, row.variant, row.point, paths, columns, out);
+        write_runs(samples, row, paths, columns, out);
     return g_string_free(out, FALSE);
 }

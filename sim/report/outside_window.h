@@ -6,7 +6,7 @@
 typedef GHashTable OutsideWindow; /* maps a replication and a name to a double */
 
 /* Reads the amounts of one variant at one sweep point. */
-OutsideWindow *outside_window_read(const Samples *samples, guint variant, guint point);
+OutsideWindow *outside_window_read(const Samples *samples, RowId row);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC(OutsideWindow, g_hash_table_unref)
 
 /* Returns 0 if nothing is left out, or if `outside` is NULL. */

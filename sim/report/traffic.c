@@ -57,20 +57,20 @@ static KindTotal sum_from(const GArray *kinds, guint first)
     return sum;
 }
 
-double traffic_segment_bytes(const Samples *samples, guint variant, guint point)
+double traffic_segment_bytes(const Samples *samples, RowId row)
 {
     if (samples_find(samples->metrics, "bytes") < 0)
         return 0;
 
-    g_autoptr(GArray) runs = samples_runs(samples, (RowId){ variant, point }, "bytes_per_byte");
+    g_autoptr(GArray) runs = samples_runs(samples, row, "bytes_per_byte");
     double sum = 0;
-    g_autoptr(OutsideWindow) outside = outside_window_read(samples, variant, point);
+    g_autoptr(OutsideWindow) outside = outside_window_read(samples, row);
     for (guint i = 0; i < runs->len; i++) {
         const Sample *run = &g_array_index(runs, Sample, i);
         uint32_t replication = run->replication;
         sum += run->numerator + outside_window_amount(outside, replication, "bytes") +
                outside_window_amount(outside, replication, "segment_bytes");
-        sum -= samples_named_at(samples, (RowId){ variant, point }, "bytes", replication);
+        sum -= samples_named_at(samples, row, "bytes", replication);
     }
     return runs->len ? sum / runs->len : 0;
 }
@@ -94,9 +94,9 @@ static void add_amounts(Table *table, const KindTotal *part, const KindTotal *al
 }
 
 /* A run without a row for a kind has sent none, so all runs count in each mean. */
-static Table *table_of(const Samples *samples, guint variant, guint point, const GArray *kinds)
+static Table *table_of(const Samples *samples, RowId row, const GArray *kinds)
 {
-    double runs = fmax((double)samples_named(samples, variant, point, "messages").count, 1);
+    double runs = fmax((double)samples_named(samples, row, "messages").count, 1);
     KindTotal all = sum_from(kinds, 0);
     Table *table = table_new("llrrrr");
     table_row(table, "kind", "layer", "messages", "% of messages", "bytes", "% of bytes", NULL);
@@ -119,7 +119,7 @@ static Table *table_of(const Samples *samples, guint variant, guint point, const
     table_row(table, "total", "", NULL);
     add_amounts(table, &all, &all, runs);
 
-    double segment_bytes = traffic_segment_bytes(samples, variant, point);
+    double segment_bytes = traffic_segment_bytes(samples, row);
     if (segment_bytes > 0) {
         table_row(table, "plus segment overhead", "", "", "", NULL);
         add_mean(table, segment_bytes);
@@ -128,14 +128,14 @@ static Table *table_of(const Samples *samples, guint variant, guint point, const
     return table;
 }
 
-static char *title_of(const Samples *samples, guint variant, guint point)
+static char *title_of(const Samples *samples, RowId row)
 {
     g_autoptr(GString) title = g_string_new("Messages by kind, mean per run");
     bool has_variants = samples->variants->len > 1;
     if (has_variants)
-        g_string_append_printf(title, ": %s", samples_label(samples, variant));
+        g_string_append_printf(title, ": %s", samples_label(samples, row.variant));
 
-    g_autofree char *setting = sweep_label(samples, point, G_MAXUINT, G_MAXUINT);
+    g_autofree char *setting = sweep_label(samples, row.point, G_MAXUINT, G_MAXUINT);
     if (*setting)
         g_string_append_printf(title, "%s %s", has_variants ? "," : ":", setting);
     return table_clean(title->str);
@@ -159,8 +159,9 @@ void traffic_add_to_document(Document *document, const Samples *samples)
         if (!((const GArray *)cells->pdata[i])->len)
             continue;
 
-        g_autofree char *title = title_of(samples, i % variants, i / variants);
-        document_table(document, title, table_of(samples, i % variants, i / variants, cells->pdata[i]));
+        RowId row = { i % variants, i / variants };
+        g_autofree char *title = title_of(samples, row);
+        document_table(document, title, table_of(samples, row, cells->pdata[i]));
         if (shown++ == 0)
             document_table_label(document, "traffic");
     }

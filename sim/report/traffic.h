@@ -8,4 +8,4 @@
 void traffic_add_to_document(Document *document, const Samples *samples);
 
 /* Returns the mean bytes of the segment headers of connections.  `bytes_per_byte` includes them; `bytes` does not. */
-double traffic_segment_bytes(const Samples *samples, guint variant, guint point);
+double traffic_segment_bytes(const Samples *samples, RowId row);

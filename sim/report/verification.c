@@ -27,7 +27,7 @@ typedef struct {
 
 static double mean_of(const Samples *samples, guint variant, guint point, const char *metric)
 {
-    return samples_named(samples, variant, point, metric).value;
+    return samples_named(samples, (RowId){ variant, point }, metric).value;
 }
 
 static bool is_reliable(const Samples *samples, VerificationPair pair, guint point)
@@ -151,7 +151,7 @@ static CellText difference_of(const Block *block, const Finding *finding, Scale 
 
 static void add_mean(Table *table, const Samples *samples, RowId row, const char *metric, Estimate mean)
 {
-    mean.cut = cell_judge(samples, row.variant, row.point, metric).estimate.cut && !isnan(mean.value);
+    mean.cut = cell_judge(samples, row, metric).estimate.cut && !isnan(mean.value);
     g_auto(CellText) cell = value_cell(&mean, cell_scale(samples, metric), "");
     table_add_value(table, &cell, false);
 }

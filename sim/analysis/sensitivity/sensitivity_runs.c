@@ -238,7 +238,7 @@ static Reading reading_of(Runs *runs, const Samples *samples, RowId row, const c
     runs->has_bounds |= is_bound;
 
     /* So is a ratio with pending deliveries, because an overload would otherwise have no effect. */
-    double covered = caveat_share(samples, metric) < 0 ? 1 : caveat_coverage(samples, row.variant, row.point, metric);
+    double covered = caveat_share(samples, metric) < 0 ? 1 : caveat_coverage(samples, row, metric);
     return (Reading){ value, is_bound && !is_delivery_ratio(metric), isnan(covered) ? 0 : 1 - covered };
 }
 

@@ -28,7 +28,7 @@ typedef struct {
 /* Reads them anew if the row has others too.  Returns NULL if it has not. */
 static Samples *deciding_runs(const Tuning *tuning, const Candidate *setting, RowId row)
 {
-    bool has_others = setting->unseen || row_facts(tuning->samples, row.variant, row.point)->runs > setting->runs;
+    bool has_others = setting->unseen || row_facts(tuning->samples, row)->runs > setting->runs;
     if (!has_others || tuning->samples->error)
         return NULL;
 
@@ -108,8 +108,8 @@ static bool is_same_for_all_seeds(const Samples *samples, const RowVerdict *verd
     if (verdict->is_of_share || base < 0)
         return verdict->judged.exact;
 
-    return samples_exposure(samples, row.variant, row.point, goal->metric).is_deterministic &&
-           samples_exposure(samples, (guint)base, row.point, goal->metric).is_deterministic &&
+    return samples_exposure(samples, row, goal->metric).is_deterministic &&
+           samples_exposure(samples, (RowId){ (guint)base, row.point }, goal->metric).is_deterministic &&
            estimate_is_constant(&verdict->judged);
 }
 
@@ -148,7 +148,7 @@ const SweepValue *tuning_key_value(const Tuning *tuning, const Candidate *settin
 static Estimate cost_of(const Tuning *tuning, const Candidate *setting)
 {
     if (!tuning->of_key && setting->has_row)
-        return samples_named(tuning->samples, setting->row.variant, setting->row.point, tuning->metric);
+        return samples_named(tuning->samples, setting->row, tuning->metric);
 
     double value = tuning->of_key ? tuning_key_value(tuning, setting)->value : NAN;
     return (Estimate){ .value = value, .low = value, .high = value, .count = setting->runs };
@@ -160,12 +160,11 @@ static void judge_cost(const Tuning *tuning, Candidate *setting)
     setting->cost = setting->mean_cost;
     setting->cost_is_bound = false;
 
-    guint v = setting->row.variant, p = setting->row.point;
     if (tuning->of_key || isnan(setting->cost.value))
         return;
 
-    JudgedCell cell = cell_beside_goal(tuning->samples, v, p, tuning->metric);
-    setting->cost = samples_reported(tuning->samples, v, p, tuning->metric);
+    JudgedCell cell = cell_beside_goal(tuning->samples, setting->row, tuning->metric);
+    setting->cost = samples_reported(tuning->samples, setting->row, tuning->metric);
     setting->cost.cut = cell.estimate.cut;
     setting->cost_is_bound = cell_flaw(cell, tuning->metric, FOR_COST) != FLAW_NONE;
 }
@@ -202,7 +201,7 @@ bool candidate_may_meet(const Candidate *setting)
 
 static void judge_load(const Tuning *tuning, Candidate *setting, RowId row)
 {
-    setting->overloaded = overload_of_row(tuning->samples, row.variant, row.point);
+    setting->overloaded = overload_of_row(tuning->samples, row);
     if (!setting->overloaded || accepts_overload(tuning->plan, setting))
         return;
 
@@ -215,9 +214,9 @@ static void mark_bound(Estimate *value, const Samples *samples, RowId row, const
 {
     int against = goal->against ? samples_find(samples->variants, goal->against) : -1;
     bool subtracts_bound =
-        against >= 0 && cell_beside_goal(samples, (guint)against, row.point, goal->metric).estimate.cut;
+        against >= 0 && cell_beside_goal(samples, (RowId){ (guint)against, row.point }, goal->metric).estimate.cut;
 
-    value->cut = !subtracts_bound && cell_beside_goal(samples, row.variant, row.point, goal->metric).estimate.cut;
+    value->cut = !subtracts_bound && cell_beside_goal(samples, row, goal->metric).estimate.cut;
     value->exact &= !subtracts_bound;
 }
 
@@ -233,7 +232,7 @@ static void describe_goal(const Samples *samples, Candidate *setting, RowId row)
     const char *metric = verdict.metric;
     if (metric_is_delivery_latency(measure_find(metric)))
         metric = metric_cases(measure_find(metric))->share;
-    setting->absence = setting->value.count ? NULL : absence_reason(samples, row.variant, row.point, metric);
+    setting->absence = setting->value.count ? NULL : absence_reason(samples, row, metric);
     if (verdict.lacks_receivers)
         setting->absence = ABSENCE_RECEIVER;
 }
@@ -268,7 +267,7 @@ void candidate_judge(const Tuner *tuner, Candidate *setting)
     judge_load(tuning, setting, row);
 
     setting->few_crashes = setting->state == CANDIDATE_UNPROVEN && judgement_lacks_runs(&setting->judgement) &&
-                           validity_lacks_crashes(tuning->samples, row.variant, row.point);
+                           validity_lacks_crashes(tuning->samples, row);
     if (setting->goal)
         describe_goal(tuning->samples, setting, row);
 }

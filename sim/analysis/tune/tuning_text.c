@@ -211,7 +211,7 @@ static char *with_unit(const char *words, const Expect *goal)
 /* Adds an estimate with the marks that `run` gives to this metric of the setting. */
 static void add_cell(Table *table, const Tuning *tuning, const Candidate *setting, const char *metric, CellText *cell)
 {
-    guint marks = cell_beside_goal(tuning->samples, setting->row.variant, setting->row.point, metric).marks;
+    guint marks = cell_beside_goal(tuning->samples, setting->row, metric).marks;
     cell->mark = summary_symbols(marks & MARKS_STARRED);
     table_add_value(table, cell, false);
     table_explain_symbols(table, marks);
@@ -228,8 +228,7 @@ static void add_value(Table *table, const Tuning *tuning, const Candidate *setti
 
     const Expect *goal = setting->goal;
     if (!goal->against && cell_has_equal_runs(&(JudgedCell){ .estimate = value })) {
-        ExposedRatio ratio = { value,
-                               &validity_of(tuning->samples, setting->row.variant, setting->row.point)->exposure };
+        ExposedRatio ratio = { value, &validity_of(tuning->samples, setting->row)->exposure };
         if (!delivery_needs_interval(goal->metric, ratio))
             value.low = value.high = value.value;
     }
@@ -242,8 +241,7 @@ static void add_value(Table *table, const Tuning *tuning, const Candidate *setti
 
 static const char *why_no_cost(const Tuning *tuning, const Candidate *setting)
 {
-    RowId row = setting->row;
-    return setting->has_row ? cell_why_empty(tuning->samples, row.variant, row.point, tuning->metric) : "no run";
+    return setting->has_row ? cell_why_empty(tuning->samples, setting->row, tuning->metric) : "no run";
 }
 
 static Table *table_with_headings(const Tuning *tuning, Scale scale)

@@ -13,7 +13,7 @@ static double stored_missed(const Samples *samples, const MissTable *table, uint
     if (!plan_find_row(table->plan, variant, point, samples, &row))
         return NAN;
 
-    return 1 - samples_named(samples, row.variant, row.point, "delivery_ratio").value;
+    return 1 - samples_named(samples, row, "delivery_ratio").value;
 }
 
 static bool differs_only_in(const Plan *plan, const Point *point, const Point *other, uint32_t axis)

@@ -136,8 +136,8 @@ static void add_further_lines(Table *rows, const MissTable *table, uint32_t vari
 /* A lower bound of the delivery ratio is none of the misses, so its mark is left out. */
 static guint marks_of_misses(const Remedies *remedies, guint row)
 {
-    guint of_ratio = cell_judge(remedies->samples, row, 0, remedies->ratio).marks;
-    return marks_of_row(remedies->samples, row, 0) | (of_ratio & 1U << MARK_ABSENCE);
+    guint of_ratio = cell_judge(remedies->samples, (RowId){ row, 0 }, remedies->ratio).marks;
+    return marks_of_row(remedies->samples, (RowId){ row, 0 }) | (of_ratio & 1U << MARK_ABSENCE);
 }
 
 static Table *remedy_table(const MissTable *table, const MissColumn *column)
@@ -168,9 +168,9 @@ static Table *remedy_table(const MissTable *table, const MissColumn *column)
         marks |= marks_of_misses(remedies, v);
 
         for (int m = 0; m < PRICES; m++) {
-            g_auto(CellText) cell = cell_text(samples, v, 0, prices[m], scales[m]);
+            g_auto(CellText) cell = cell_text(samples, (RowId){ v, 0 }, prices[m], scales[m]);
             table_add_value(rows, &cell, false);
-            marks |= cell_judge(samples, v, 0, prices[m]).marks;
+            marks |= cell_judge(samples, (RowId){ v, 0 }, prices[m]).marks;
         }
         if (remedy)
             add_further_lines(rows, table, column->variant, remedy);

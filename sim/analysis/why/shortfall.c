@@ -33,13 +33,13 @@ static void row_clear(gpointer data)
 
 double shortfall_count(const Shortfall *shortfall, const ShortfallRow *row, const char *metric, const char *sender)
 {
-    return account_count(shortfall->samples, row->stored_variant, row->stored_point, metric, sender);
+    return account_count(shortfall->samples, row->stored, metric, sender);
 }
 
 /* Returns NaN if the run lacks the metric. */
 static double stored_value(const Samples *samples, const ShortfallRow *row, const char *metric, uint32_t replication)
 {
-    return samples_named_at(samples, (RowId){ row->stored_variant, row->stored_point }, metric, replication);
+    return samples_named_at(samples, row->stored, metric, replication);
 }
 
 /* Sets the place of a row.  Returns false if the variant plans no item at any point. */
@@ -54,7 +54,7 @@ static bool find_worst_point(const Shortfall *shortfall, uint32_t variant, Short
             (shortfall->point != POINT_ALL && point != shortfall->point))
             continue;
 
-        ShortfallRow row = { variant, point, stored.variant, .stored_point = stored.point };
+        ShortfallRow row = { variant, point, .stored = stored };
         double items = shortfall_count(shortfall, &row, ACCOUNT_PLANNED, NULL) +
                        shortfall_count(shortfall, &row, ACCOUNT_EXTRA, NULL);
         double share = items > 0 ? shortfall_count(shortfall, &row, ACCOUNT_COMPLETED, NULL) / items : NAN;
@@ -68,13 +68,13 @@ static bool find_worst_point(const Shortfall *shortfall, uint32_t variant, Short
 
 static void row_read(const Samples *samples, ShortfallRow *row)
 {
-    row->senders = account_senders(samples, row->stored_variant, row->stored_point);
+    row->senders = account_senders(samples, row->stored);
     row->replications = g_array_new(FALSE, FALSE, sizeof(uint32_t));
     row->trials = g_array_new(FALSE, FALSE, sizeof(ShortfallTrial));
     g_array_set_clear_func(row->trials, shortfall_trial_clear);
 
     guint metric = (guint)samples_find(samples->metrics, ACCOUNT_PLANNED);
-    const Sample *planned = samples_of(samples, row->stored_variant, row->stored_point, metric, &row->runs);
+    const Sample *planned = samples_of(samples, row->stored, metric, &row->runs);
     bool has_shortfall = false;
     for (guint i = 0; i < row->runs; i++) {
         uint32_t replication = planned[i].replication;

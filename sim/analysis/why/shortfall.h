@@ -15,8 +15,8 @@ typedef struct {
 
 /* One variant, at the sweep point where it completes the smallest share. */
 typedef struct {
-    uint32_t variant, point;            /* in the plan */
-    guint stored_variant, stored_point; /* in the samples */
+    uint32_t variant, point; /* in the plan */
+    RowId stored;            /* in the samples */
     guint runs;
     GPtrArray *senders;   /* from account_senders() */
     GArray *replications; /* array of uint32_t: the runs that are repeated; none without a shortfall */

@@ -16,8 +16,7 @@ static char *items_text(const Shortfall *shortfall, const ShortfallRow *row)
 {
     const char *common = NULL;
     for (guint s = 0; s < row->senders->len; s++) {
-        const char *item =
-            account_item(shortfall->samples, row->stored_variant, row->stored_point, row->senders->pdata[s]);
+        const char *item = account_item(shortfall->samples, row->stored, row->senders->pdata[s]);
         if (common && !g_str_equal(common, item))
             return g_strdup("calls and messages");
         common = item;
@@ -119,7 +118,7 @@ static void add_drops(Document *document, const Shortfall *shortfall, const Shor
     document_table(document, NULL, g_steal_pointer(&table));
     document_note(document, "", "Drops and backlog count copies, so they need not match the final states.");
 
-    const char *surplus = messaging_surplus_drops(shortfall->samples, row->stored_variant, row->stored_point);
+    const char *surplus = messaging_surplus_drops(shortfall->samples, row->stored);
     if (surplus)
         document_note(document, "", "%s", surplus);
 }

@@ -60,7 +60,7 @@ static int first_held_key(const PlotRoles *roles)
         const SweepKey *key = sweep_key(roles->samples, k);
         bool is_held = key->count > 1;
         for (guint i = 1; is_held && i < roles->cells->len; i++)
-            is_held = key->places[plot_cell(roles, i)->point] == key->places[plot_cell(roles, 0)->point];
+            is_held = key->places[plot_cell(roles, i)->row.point] == key->places[plot_cell(roles, 0)->row.point];
         if (is_held)
             return (int)k;
     }

@@ -38,7 +38,7 @@ static const char *name_of(const SummaryChart *chart, const PlotCell *cell)
 static int look_of(const SummaryChart *chart, const PlotCell *cell)
 {
     Paint paint = chart->has_curves ? plot_cell_paint(chart->samples, chart->roles, cell)
-                                    : paint_of_variant(chart->samples, cell->variant);
+                                    : paint_of_variant(chart->samples, cell->row.variant);
     return frame_look(chart->sheet, &paint, 0);
 }
 
@@ -48,13 +48,13 @@ static void write_value(const SummaryChart *chart, const SummaryPanel *panel, gu
     const PlotCell *cell = plot_cell(chart->roles, i);
     const PanelValue *value = &panel->values[i];
     const char *name = name_of(chart, cell);
-    g_autofree char *point = sweep_label(chart->samples, cell->point, G_MAXUINT, G_MAXUINT);
+    g_autofree char *point = sweep_label(chart->samples, cell->row.point, G_MAXUINT, G_MAXUINT);
     const char *metric = plot_cell_name(cell, panel->metric);
     g_autofree char *shown = g_strdup_printf(panel->axis.missed ? "misses(%s)" : "%s", metric);
 
     plot_sheet_row(chart->sheet, "snnnnnsssss", *name ? name : "-", place, value->mean, value->low, value->high,
                    (double)value->hollow, value->text + strspn(value->text, "<>"), panel->axis.scale.unit, shown,
-                   samples_variant(chart->samples, cell->variant), point);
+                   samples_variant(chart->samples, cell->row.variant), point);
 }
 
 /* Writes the title of a panel, and returns the height of the tallest title, so that all panels are aligned. */
@@ -163,7 +163,7 @@ static void write_curve(const SummaryChart *chart, const SummaryPanel *panel, co
             g_string_append_c(chart->sheet->data, '\n'); /* interrupts the line */
         }
 
-        double x = axis->key->values[axis->key->places[cell->point]].at * axis->scale.factor;
+        double x = axis->key->values[axis->key->places[cell->row.point]].at * axis->scale.factor;
         double y = panel->values[i].mean;
         write_value(chart, panel, i, x);
         const PanelValue *value = &panel->values[i];

@@ -8,7 +8,7 @@ static GPtrArray *senders_of_curve(const PlotRoles *roles, guint first, guint en
     GPtrArray *all = g_ptr_array_new();
     for (guint i = first; i < end; i++) {
         const PlotCell *cell = plot_cell(roles, i);
-        g_autoptr(GPtrArray) senders = account_senders(roles->samples, cell->variant, cell->point);
+        g_autoptr(GPtrArray) senders = account_senders(roles->samples, cell->row);
         for (guint s = 0; s < senders->len; s++)
             if (!g_ptr_array_find(all, senders->pdata[s], NULL))
                 g_ptr_array_add(all, senders->pdata[s]);

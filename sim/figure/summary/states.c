@@ -14,7 +14,7 @@ static void add_bar(Rows *rows, guint i, const GPtrArray *states)
     FrameRow row = rows_start(rows, i);
     double total = 0;
     for (guint k = 0; k < states->len; k++) {
-        row.parts[k] = samples_value(rows->samples, cell->variant, cell->point, plot_cell_name(cell, states->pdata[k]));
+        row.parts[k] = samples_value(rows->samples, cell->row, plot_cell_name(cell, states->pdata[k]));
         total += row.parts[k];
     }
 

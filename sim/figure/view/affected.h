@@ -11,7 +11,7 @@ typedef struct {
 } AffectedSteps;
 
 /* True if each run of the row that has an interruption has its series too. */
-bool affected_is_recorded(Samples *samples, guint variant, guint point);
+bool affected_is_recorded(Samples *samples, RowId row);
 
 /* Adds two points to the curve for each step, at its start and at its end. */
 AffectedSteps affected_read(Samples *samples, PlotCurve *curve);

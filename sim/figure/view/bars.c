@@ -16,7 +16,7 @@ static double amount_of(const Samples *samples, const PlotCell *cell, const Outs
                         uint32_t replication)
 {
     guint count;
-    const Sample *list = samples_of_named(samples, (RowId){ cell->variant, cell->point }, name, &count);
+    const Sample *list = samples_of_named(samples, cell->row, name, &count);
     const Sample *found = count ? bsearch(&replication, list, count, sizeof *list, compare_u32) : NULL;
     if (!found)
         return NAN;
@@ -28,10 +28,10 @@ static double amount_of(const Samples *samples, const PlotCell *cell, const Outs
 static Estimate total_of(const Samples *samples, const PlotCell *cell, const MetricParts *total, double *parts)
 {
     guint count, known = 0;
-    const Sample *runs = samples_of_named(samples, (RowId){ cell->variant, cell->point }, total->metric, &count);
+    const Sample *runs = samples_of_named(samples, cell->row, total->metric, &count);
     g_autofree double *amounts = g_new(double, count + 1);
     g_autofree double *divisors = g_new(double, count + 1);
-    g_autoptr(OutsideWindow) outside = total->is_cost ? outside_window_read(samples, cell->variant, cell->point) : NULL;
+    g_autoptr(OutsideWindow) outside = total->is_cost ? outside_window_read(samples, cell->row) : NULL;
     double sum = 0;
 
     for (const Sample *run = runs; runs && run < runs + count; run++) {
@@ -74,7 +74,7 @@ static void explain_lowest_ratio(const Rows *rows)
     double least = NEARLY_COMPLETE;
     for (guint i = 0; i < rows->roles->cells->len; i++) {
         const PlotCell *cell = plot_cell(rows->roles, i);
-        double reached = samples_named(rows->samples, cell->variant, cell->point, "delivery_ratio").value;
+        double reached = samples_named(rows->samples, cell->row, "delivery_ratio").value;
         if (reached < least) {
             least = reached;
             worst = cell;
@@ -97,7 +97,7 @@ static void explain_segments(const Rows *rows, const MetricParts *total)
     bool has_segments = false;
     for (guint i = 0; i < rows->roles->cells->len && !has_segments; i++) {
         const PlotCell *cell = plot_cell(rows->roles, i);
-        has_segments = traffic_segment_bytes(rows->samples, cell->variant, cell->point) > 0;
+        has_segments = traffic_segment_bytes(rows->samples, cell->row) > 0;
     }
     if (!has_segments)
         return;

@@ -14,7 +14,7 @@ enum { MOST_SETTINGS = 8 };
 static double add_points(PlotCurves *chart, PlotCurve *curve)
 {
     g_autoptr(sqlite3_stmt) rows =
-        plot_cell_query(chart->samples, curve->cell->variant, curve->cell->point,
+        plot_cell_query(chart->samples, curve->cell->row,
                         "SELECT low, high, total(count * (name = ?3)) / total(count * (name <> ?3)) AS share "
                         "FROM run r CROSS JOIN histogram h ON h.run = r.id "
                         "WHERE r.variant = ?1 AND r.point = ?2 AND name IN (?3, 'expected_by_depth') "

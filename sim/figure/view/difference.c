@@ -28,10 +28,10 @@ static void name_difference(Rows *rows)
 
     rows->frame.heads[1] = sides == words[BETTER_NEITHER] ? "higher" : "better";
 
-    guint variant = plot_cell(roles, 0)->variant;
+    guint variant = plot_cell(roles, 0)->row.variant;
     bool two = true;
     for (guint i = 0; i < roles->cells->len; i++)
-        two = two && plot_cell(roles, i)->variant == variant;
+        two = two && plot_cell(roles, i)->row.variant == variant;
 
     const char *base = samples_label(rows->samples, roles->first), *other = samples_label(rows->samples, variant);
     for (int i = 0; i < 2; i++)
@@ -96,7 +96,7 @@ G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(Verdicts, verdicts_clear)
 
 static Estimate estimate_of(const Rows *rows, const Finding *finding, RowId row)
 {
-    return cell_judge(rows->samples, row.variant, row.point, finding->metric).estimate;
+    return cell_judge(rows->samples, row, finding->metric).estimate;
 }
 
 /* Draws the difference, with a star if `compare` does not print it.  Only the data file has the text of the interval. */
@@ -153,7 +153,7 @@ static void set_verdict(Rows *rows, FrameRow *row, RowPair pair, Decision decisi
 static void add_row(Rows *rows, guint i, const Verdicts *verdicts, RunCount *pairs)
 {
     const PlotCell *cell = plot_cell(rows->roles, i);
-    guint index = cell->variant * rows->samples->points->len + cell->point;
+    guint index = row_index(rows->samples, cell->row);
     const Finding *finding = &verdicts->findings[index];
     guint count = (guint)difference_of(finding).count;
     bool is_drawn = count > 0;
@@ -236,7 +236,7 @@ PlotSheet *plot_differences(Samples *samples, const PlotAsk *ask)
     /* The caveats of the baseline also qualify the differences. */
     for (guint i = 0, drawn = rows.roles->cells->len; i < drawn; i++) {
         PlotCell base = *plot_cell(rows.roles, i);
-        base.variant = rows.roles->first;
+        base.row.variant = rows.roles->first;
         g_array_append_val(rows.roles->cells, base);
     }
 

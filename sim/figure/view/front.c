@@ -385,7 +385,7 @@ const PlotCell *plot_front_winner(Samples *samples, const PlotRoles *roles)
 {
     g_autofree char *name = database_meta(samples->db, FRONT_WINNER);
     for (guint i = 0; name && i < roles->cells->len; i++)
-        if (strcmp(samples_variant(samples, plot_cell(roles, i)->variant), name) == 0)
+        if (strcmp(samples_variant(samples, plot_cell(roles, i)->row.variant), name) == 0)
             return plot_cell(roles, i);
     return NULL;
 }
@@ -418,7 +418,7 @@ PlotSheet *plot_front_of_roles(Samples *samples, const PlotAsk *ask, const PlotR
 
     for (guint i = 0; i < roles->cells->len; i++) {
         const PlotCell *cell = plot_cell(roles, i);
-        double reached = samples_named(samples, cell->variant, cell->point, "delivery_ratio").value;
+        double reached = samples_named(samples, cell->row, "delivery_ratio").value;
         const char *why_partial = view_why_partial(samples, cell, ask->y);
         points[i] = (FrontPoint){ cell->label,
                                   plot_cell_judge(samples, cell, ask->x).estimate,

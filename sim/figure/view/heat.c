@@ -56,7 +56,7 @@ static guint class_of(double share)
 static bool has_wide_interval(const Heat *heat, const PlotCell *cell)
 {
     const char *metric = plot_cell_name(cell, heat->roles->metrics[cell->y]);
-    Estimate mean = cell_judge(heat->samples, cell->variant, cell->point, metric).estimate;
+    Estimate mean = cell_judge(heat->samples, cell->row, metric).estimate;
     return heat->value.is_share && mean.least < mean.most &&
            fmax(mean.value - mean.low, mean.high - mean.value) > WIDE_INTERVAL;
 }
@@ -104,13 +104,13 @@ static void write_cells(PlotSheet *sheet, const Heat *heat, const FrameBox *box,
         if (cell->panel != panel)
             continue;
 
-        Paint paint = paint_of_variant(heat->samples, cell->variant);
+        Paint paint = paint_of_variant(heat->samples, cell->row.variant);
         if (!look) {
             look = frame_look(sheet, &paint, 0);
             frame_block(sheet, look, false);
         }
 
-        guint x = heat->x->places[cell->point], y = heat->y->places[cell->point];
+        guint x = heat->x->places[cell->row.point], y = heat->y->places[cell->row.point];
         double mean = mean_of(heat, cell), shown = mean * heat->value.scale.factor;
         g_autofree char *text = text_of(heat, cell);
         if (!isnan(mean))

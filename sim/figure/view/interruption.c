@@ -28,9 +28,9 @@ typedef struct {
 
 /* ---- which results have the figure ---- */
 
-static bool has_value(const Samples *samples, guint variant, guint point)
+static bool has_value(const Samples *samples, RowId row)
 {
-    return samples_named(samples, variant, point, HEADLINE_INTERRUPTION).count > 0;
+    return samples_named(samples, row, HEADLINE_INTERRUPTION).count > 0;
 }
 
 void plot_choice_interruption(GPtrArray *requests, Samples *samples, bool is_listed)
@@ -40,7 +40,7 @@ void plot_choice_interruption(GPtrArray *requests, Samples *samples, bool is_lis
         return;
 
     FOR_ROWS (row, samples)
-        if (!has_value(samples, row.variant, row.point) || !affected_is_recorded(samples, row.variant, row.point))
+        if (!has_value(samples, row) || !affected_is_recorded(samples, row))
             return;
 
     PlotAsk *ask = plot_choice_add(requests, "interruption", plot_interruption, HEADLINE_INTERRUPTION, "time");
@@ -61,8 +61,8 @@ static bool can_draw(const PlotCurves *chart)
     bool has_any = false;
     for (guint i = 0; i < chart->roles->cells->len; i++) {
         const PlotCell *cell = plot_cell(chart->roles, i);
-        has_any |= has_value(samples, cell->variant, cell->point);
-        if (!affected_is_recorded(samples, cell->variant, cell->point))
+        has_any |= has_value(samples, cell->row);
+        if (!affected_is_recorded(samples, cell->row))
             return query_fail(samples, SIM_ERROR_RESULT,
                               "the runs have not recorded the interruption over time; run the scenario again with "
                               "--update, and with series = yes in [record]");
@@ -92,7 +92,7 @@ static const char *value_of(const Figure *figure, const PlotCell *cell)
 {
     const Samples *samples = figure->chart->samples;
     Scale scale = cell_scale(samples, HEADLINE_INTERRUPTION);
-    g_auto(CellText) text = cell_text(samples, cell->variant, cell->point, HEADLINE_INTERRUPTION, scale);
+    g_auto(CellText) text = cell_text(samples, cell->row, HEADLINE_INTERRUPTION, scale);
     if (text.is_empty)
         return g_intern_string(text.value);
 
@@ -104,7 +104,7 @@ static const char *value_of(const Figure *figure, const PlotCell *cell)
 /* NaN if a user's metric has replaced the built-in one. */
 static double mean_of(const Samples *samples, const PlotCell *cell, const char *metric)
 {
-    return measure_is_built_in(metric) ? samples_named(samples, cell->variant, cell->point, metric).value : NAN;
+    return measure_is_built_in(metric) ? samples_named(samples, cell->row, metric).value : NAN;
 }
 
 static const char *final_loss_of(const Samples *samples, const PlotCell *cell)
@@ -119,7 +119,7 @@ static const char *final_loss_of(const Samples *samples, const PlotCell *cell)
 
 static bool has_deadline(const Samples *samples, const PlotCell *cell)
 {
-    return row_deadline(samples, (RowId){ cell->variant, cell->point }) != SIM_NEVER;
+    return row_deadline(samples, cell->row) != SIM_NEVER;
 }
 
 static bool has_late(const PlotCurve *curve)
@@ -159,7 +159,7 @@ static const char *missing_time_of(const PlotCurves *chart, const PlotCurve *cur
 /* Only a failure in mid-stream causes an interruption.  The empty strip of another row would look like no damage. */
 static bool hides_misses(const Samples *samples, const PlotCell *cell)
 {
-    return !has_value(samples, cell->variant, cell->point) && mean_of(samples, cell, "delivery_ratio") < 1;
+    return !has_value(samples, cell->row) && mean_of(samples, cell, "delivery_ratio") < 1;
 }
 
 static void read_curves(Figure *figure)
@@ -280,7 +280,7 @@ static Strip write_strip(const Figure *figure, const PlotCurve *curve)
     strip.notes[2] = missing_time_of(chart, curve);
     if (*strip.notes[0])
         explain_final_loss(figure, curve);
-    if (marks_of_row(chart->samples, curve->cell->variant, curve->cell->point) & 1U << MARK_OVERLOADED)
+    if (marks_of_row(chart->samples, curve->cell->row) & 1U << MARK_OVERLOADED)
         plot_sheet_caveat(sheet, "A copy that is still queued when the run ends counts as missed.");
 
     frame_block(sheet, strip.look, !curve->points->len);

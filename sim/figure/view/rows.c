@@ -106,7 +106,7 @@ FrameRow rows_start(Rows *rows, guint i)
     return (FrameRow){ .name = rows->roles->names->pdata[cell->curve],
                        .inner_low = NAN,
                        .inner_high = NAN,
-                       .paint = paint_of_variant(rows->samples, cell->variant) };
+                       .paint = paint_of_variant(rows->samples, cell->row.variant) };
 }
 
 PlotSheet *rows_end(Rows *rows)
@@ -194,9 +194,9 @@ static void add_sent(Rows *rows)
     double first = NAN;
     for (guint i = 0; i < rows->roles->cells->len; i++) {
         const PlotCell *cell = plot_cell(rows->roles, i);
-        double sent = samples_value(rows->samples, cell->variant, cell->point, "producer_sent");
-        double taken = samples_value(rows->samples, cell->variant, cell->point, "consumer_taken");
-        double twice = samples_value(rows->samples, cell->variant, cell->point, "consumer_duplicates");
+        double sent = samples_value(rows->samples, cell->row, "producer_sent");
+        double taken = samples_value(rows->samples, cell->row, "consumer_taken");
+        double twice = samples_value(rows->samples, cell->row, "consumer_duplicates");
         if ((i && sent != first) || taken - twice > sent)
             return;
         first = sent;
@@ -233,7 +233,7 @@ static PlotSheet *draw_means(Rows *rows)
         row.words = plot_cell_judge(rows->samples, cell, rows->roles->metrics[cell->y]).missing;
         row.printed = row.words ? row.words : view_quantity(rows->roles->metrics[cell->y], mean);
         if (isnan(mean->value))
-            row.words = cell_why_empty(rows->samples, cell->variant, cell->point, plot_cell_metric(rows->roles, cell));
+            row.words = cell_why_empty(rows->samples, cell->row, plot_cell_metric(rows->roles, cell));
         row.hollow = mark_partial(rows, cell, rows->roles->metrics[cell->y]);
         *mean = axis_estimate(&rows->frame.axis, *mean);
         add_mean(rows, row, mean);
@@ -326,7 +326,7 @@ PlotSheet *plot_sections(Samples *samples, const PlotAsk *ask)
                              .hollow = mark_partial(&rows, cell, found->pdata[i % found->len]),
                              .inner_low = NAN,
                              .inner_high = NAN,
-                             .paint = paint_of_variant(samples, cell->variant) },
+                             .paint = paint_of_variant(samples, cell->row.variant) },
                  mean);
     }
 

@@ -71,7 +71,7 @@ PlotSheet *plot_sweep(Samples *samples, const PlotAsk *ask)
     for (guint i = 0; i < chart.roles->cells->len; i++) {
         const PlotCell *cell = plot_cell(chart.roles, i);
         Estimate mean = plot_cell_mean(samples, chart.roles, cell);
-        double x = sweep_value(samples, cell->point, (guint)key)->at;
+        double x = sweep_value(samples, cell->row.point, (guint)key)->at;
         PlotCurvePoint *point = curve_point(curves_of(&chart, cell), x, &mean);
         point->printed = view_quantity(chart.roles->metrics[cell->y], &mean);
     }
@@ -130,8 +130,8 @@ static int other_key_of(const PlotRoles *roles, const PlotCell *cell)
     for (guint i = 0; i < roles->cells->len; i++) {
         const PlotCell *other = plot_cell(roles, i);
         for (guint k = 0; other->panel == cell->panel && other->curve == cell->curve && k < samples->keys->len; k++)
-            if (sweep_value(samples, cell->point, k) != sweep_value(samples, other->point, k) &&
-                sweep_concerns_row(samples, cell->variant, cell->point, k))
+            if (sweep_value(samples, cell->row.point, k) != sweep_value(samples, other->row.point, k) &&
+                sweep_concerns_row(samples, cell->row, k))
                 return (int)k;
     }
     return -1;
@@ -145,7 +145,7 @@ static char *name_without_key(const PlotRoles *roles, const PlotCell *cell)
         return g_strdup(cell->label);
 
     const SweepKey *key = sweep_key(roles->samples, (guint)other);
-    const SweepValue *value = sweep_value(roles->samples, cell->point, (guint)other);
+    const SweepValue *value = sweep_value(roles->samples, cell->row.point, (guint)other);
     return g_strconcat(key->heading, ": ", plot_value_name(key, value), NULL);
 }
 
@@ -156,9 +156,9 @@ static void explain_marks(PlotSheet *sheet, const PlotRoles *roles, guint along)
 
     for (guint i = 0; i < roles->cells->len; i++) {
         const PlotCell *cell = plot_cell(roles, i);
-        int other = sweep_concerns_row(samples, cell->variant, cell->point, along) ? -1 : other_key_of(roles, cell);
+        int other = sweep_concerns_row(samples, cell->row, along) ? -1 : other_key_of(roles, cell);
         if (other >= 0)
-            plot_sheet_explain(sheet, "For %s, it is one of \"%s\" instead.", samples_label(samples, cell->variant),
+            plot_sheet_explain(sheet, "For %s, it is one of \"%s\" instead.", samples_label(samples, cell->row.variant),
                                sweep_key(samples, (guint)other)->heading);
     }
 }
@@ -166,10 +166,10 @@ static void explain_marks(PlotSheet *sheet, const PlotRoles *roles, guint along)
 static void name_point(PlotCurvePoint *point, const PlotRoles *roles, const PlotCell *cell, guint along, bool with_key)
 {
     const SweepKey *key = sweep_key(roles->samples, along);
-    const char *value = plot_value_name(key, sweep_value(roles->samples, cell->point, along));
+    const char *value = plot_value_name(key, sweep_value(roles->samples, cell->row.point, along));
 
     g_autofree char *name = NULL;
-    if (!sweep_concerns_row(roles->samples, cell->variant, cell->point, along))
+    if (!sweep_concerns_row(roles->samples, cell->row, along))
         name = name_without_key(roles, cell);
     else if (with_key)
         name = g_strconcat(key->name, " ", value, NULL);
@@ -190,7 +190,7 @@ static void add_points(PlotCurves *chart, int along, const PlotCell *best, bool 
         if (along >= 0)
             name_point(point, chart->roles, cell, (guint)along, with_keys);
         point->x_bound = x.cut;
-        point->ring = best && best->variant == cell->variant && best->point == cell->point;
+        point->ring = best && best->row.variant == cell->row.variant && best->row.point == cell->row.point;
     }
 }
 

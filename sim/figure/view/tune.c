@@ -26,10 +26,10 @@ static PlotCell cell_with_nearest_cost(const Samples *samples, const char *metri
     PlotCell best = { 0 };
     double nearest = INFINITY;
     FOR_ROWS (row, samples) {
-        double apart = fabs(samples_named(samples, row.variant, row.point, metric).value - cost);
+        double apart = fabs(samples_named(samples, row, metric).value - cost);
         if (apart < nearest) {
             nearest = apart;
-            best = (PlotCell){ .variant = row.variant, .point = row.point };
+            best = (PlotCell){ .row = row };
         }
     }
     return best;
@@ -43,7 +43,7 @@ static PlotCell best_cell(const Samples *samples, const char *metric, double cos
     RowId row;
     if (!point_name || !samples_find_row(samples, variant_name, point_name, &row))
         return cell_with_nearest_cost(samples, metric, cost);
-    return (PlotCell){ .variant = row.variant, .point = row.point };
+    return (PlotCell){ .row = row };
 }
 
 static PlotSheet *plot_tune(Samples *samples, const PlotAsk *ask)

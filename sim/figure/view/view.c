@@ -399,7 +399,7 @@ RunCount view_runs(const PlotRoles *roles, const char *metric)
 {
     RunCount runs = { 0 };
     for (guint i = 0; i < roles->cells->len; i++)
-        run_count_add(&runs, roles->samples, plot_cell(roles, i)->variant, plot_cell(roles, i)->point, metric);
+        run_count_add(&runs, roles->samples, plot_cell(roles, i)->row, metric);
     return runs.most || !metric ? runs : view_runs(roles, NULL);
 }
 

@@ -43,7 +43,7 @@ static const Burden burdens[] = {
 
 static double value_in(const Samples *samples, RowId row, const char *metric)
 {
-    return samples_reported(samples, row.variant, row.point, metric).value;
+    return samples_reported(samples, row, metric).value;
 }
 
 static bool hides_difference(const Samples *samples, const Burden *burden, RowId heavy, RowId light)
@@ -79,7 +79,7 @@ static bool has_split_publications(const Samples *samples, const GArray *rows)
 {
     for (guint i = 0; i < rows->len; i++) {
         RowId row = group_row(rows, i);
-        g_autoptr(GPtrArray) streams = settings_sections(settings_of(samples, row.variant, row.point), "workload");
+        g_autoptr(GPtrArray) streams = settings_sections(settings_of(samples, row), "workload");
         for (guint w = 0; w < streams->len; w++)
             if (is_several(streams->pdata[w], "packets") || is_several(streams->pdata[w], "packet-groups"))
                 return true;

@@ -19,7 +19,7 @@ bool work_keeps_growing(const Samples *samples, RowId row)
 
 bool row_is_overloaded(const Samples *samples, RowId row)
 {
-    return marks_of_row(samples, row.variant, row.point) & (1U << MARK_OVERLOADED | 1U << MARK_BRIEF_OVERLOAD);
+    return marks_of_row(samples, row) & (1U << MARK_OVERLOADED | 1U << MARK_BRIEF_OVERLOAD);
 }
 
 const char *study_plot_value(const Samples *samples, const char *key)

@@ -138,8 +138,8 @@ static void find_repetitions(const Samples *samples, Pairing *pairings)
         if (row_pair_is_one_row(rows))
             continue;
 
-        gsize runs = (gsize)sweep_original(samples, rows.other.variant, point) * points +
-                     sweep_original(samples, rows.base.variant, rows.base.point);
+        gsize runs = (gsize)sweep_original(samples, (RowId){ rows.other.variant, point }) * points +
+                     sweep_original(samples, rows.base);
         const Pairing *earlier = g_hash_table_lookup(first, GSIZE_TO_POINTER(runs));
         pairing->is_test = !earlier;
         if (earlier)

@@ -238,7 +238,7 @@ static void read_remarks(const Samples *samples, const char *except, Causes *cau
     g_autofree bool *rows_overloaded = g_new0(bool, row_count(samples) + 1);
     g_autofree bool *variants_overloaded = g_new0(bool, causes->variants + 1);
     FOR_ROWS (row, samples) {
-        rows_overloaded[row_index(samples, row)] = overload_of_row(samples, row.variant, row.point);
+        rows_overloaded[row_index(samples, row)] = overload_of_row(samples, row);
         variants_overloaded[row.variant] |= rows_overloaded[row_index(samples, row)];
     }
 
@@ -276,7 +276,7 @@ static guint finished_runs(const Samples *samples, guint variant)
 {
     guint runs = 0;
     for (guint p = 0; p < samples->points->len; p++)
-        runs += row_facts(samples, variant, p)->runs;
+        runs += row_facts(samples, (RowId){ variant, p })->runs;
     return runs;
 }
 
@@ -302,7 +302,7 @@ static guint affected_runs(const Samples *samples, const Cause *cause, guint var
 
     guint runs = 0;
     for (guint p = 0; p < samples->points->len; p++)
-        runs += overload_run_count(samples, variant, p);
+        runs += overload_run_count(samples, (RowId){ variant, p });
     return runs;
 }
 
@@ -313,7 +313,8 @@ static bool affects_other_points(const Samples *samples, const Cause *cause)
         return cause->points_differ;
 
     for (guint v = 0; v < samples->variants->len; v++)
-        if (cause->runs[v] && affected_runs(samples, cause, v) > overload_run_count(samples, v, cause->quoted.point))
+        if (cause->runs[v] &&
+            affected_runs(samples, cause, v) > overload_run_count(samples, (RowId){ v, cause->quoted.point }))
             return true;
     return false;
 }

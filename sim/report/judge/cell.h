@@ -58,7 +58,7 @@ typedef struct JudgedCell {
     const char *missing; /* static words in place of the value, such as "no receiver"; else NULL */
 } JudgedCell;
 
-JudgedCell cell_judge(const Samples *samples, guint variant, guint point, const char *metric);
+JudgedCell cell_judge(const Samples *samples, RowId row, const char *metric);
 
 /* True with fewer than five replications.  Tables and figures then show the range of the runs, because an interval says little. */
 bool cells_show_ranges(const Samples *samples);
@@ -67,18 +67,18 @@ bool cells_show_ranges(const Samples *samples);
 Estimate estimate_as_shown(const Samples *samples, Estimate estimate);
 
 /* Like cell_judge(), with such an estimate.  No verdict may rest on it. */
-JudgedCell cell_as_shown(const Samples *samples, guint variant, guint point, const char *metric);
+JudgedCell cell_as_shown(const Samples *samples, RowId row, const char *metric);
 
 /* Returns static words that say why a cell has no number, such as "no delivery". */
-const char *cell_why_empty(const Samples *samples, guint variant, guint point, const char *metric);
+const char *cell_why_empty(const Samples *samples, RowId row, const char *metric);
 
 /* True if all of several runs have the same value, although something in them is random. */
 bool cell_has_equal_runs(const JudgedCell *cell);
 
-guint marks_of_row(const Samples *samples, guint variant, guint point);
+guint marks_of_row(const Samples *samples, RowId row);
 
 /* Returns the symbols that follow a value that stands alone, with those of its row.  Adds its marks to *used. */
-const char *cell_symbols(const Samples *samples, guint variant, guint point, const JudgedCell *cell, guint *used);
+const char *cell_symbols(const Samples *samples, RowId row, const JudgedCell *cell, guint *used);
 
 /* The fewest and the most runs behind some values. */
 typedef struct {
@@ -90,7 +90,7 @@ typedef struct {
 void run_count_include(RunCount *count, guint runs); /* ignores 0 */
 
 /* Adds the runs that have a value of `metric`; all runs of the row if it is NULL or no metric of the results. */
-void run_count_add(RunCount *count, const Samples *samples, guint variant, guint point, const char *metric);
+void run_count_add(RunCount *count, const Samples *samples, RowId row, const char *metric);
 RunCount run_count_of_all(const Samples *samples, const char *metric);
 const char *run_count_text(RunCount count);   /* "10 runs" or "3 to 44 runs"; never freed */
 const char *run_count_spread(RunCount count); /* "95 % confidence intervals", or "the range of the runs" */

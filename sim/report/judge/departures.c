@@ -34,18 +34,17 @@ static double other_misses_in(const Samples *samples, RowId row, uint32_t replic
     return run && departed > 0 ? run->denominator - run->numerator - departed : NAN;
 }
 
-double share_without_departures(const Samples *samples, guint variant, guint point, guint share)
+double share_without_departures(const Samples *samples, RowId row, guint share)
 {
-    double mean = samples_mean(samples, variant, point, share).value;
-    if (!(mean < 1) || !(samples_value(samples, variant, point, DEPARTED) > 0) ||
-        !applies_to(samples_metric(samples, share)))
+    double mean = samples_mean(samples, row, share).value;
+    if (!(mean < 1) || !(samples_value(samples, row, DEPARTED) > 0) || !applies_to(samples_metric(samples, share)))
         return mean;
 
     guint count;
-    const Sample *runs = samples_of(samples, variant, point, share, &count);
+    const Sample *runs = samples_of(samples, row, share, &count);
     double sum = 0;
     for (const Sample *run = runs; run < runs + count; run++) {
-        double other_misses = other_misses_in(samples, (RowId){ variant, point }, run->replication);
+        double other_misses = other_misses_in(samples, row, run->replication);
         sum += ratio_without_departures(run->value, run->numerator, other_misses);
     }
     return sum / count;

@@ -7,7 +7,7 @@
 #include "report/stored/row_pair.h"
 
 /* Returns the mean of the metric `share` in a row.  If it is a delivery ratio, leaves out the misses by departure. */
-double share_without_departures(const Samples *samples, guint variant, guint point, guint share);
+double share_without_departures(const Samples *samples, RowId row, guint share);
 
 /* The denominator of `run`, which is a value of `share` in the row, without these misses. */
 double expected_without_departures(const Samples *samples, RowId row, const char *share, const Sample *run);

@@ -32,9 +32,9 @@ Flaw cell_flaw(JudgedCell cell, const char *metric, Purpose purpose)
     return marks ? FLAW_OMITS_TAIL : FLAW_NONE;
 }
 
-JudgedCell cell_beside_goal(const Samples *samples, guint variant, guint point, const char *metric)
+JudgedCell cell_beside_goal(const Samples *samples, RowId row, const char *metric)
 {
-    JudgedCell cell = cell_judge(samples, variant, point, metric);
+    JudgedCell cell = cell_judge(samples, row, metric);
     cell.marks &= ~(1U << MARK_QUEUEING);
     cell.estimate.cut = cell.marks & MARKS_CUT_SHORT;
     return cell;

@@ -27,8 +27,8 @@ Flaw cell_flaw(JudgedCell cell, const char *metric, Purpose purpose);
 
 static inline Flaw row_flaw(const Samples *samples, RowId row, const char *metric, Purpose purpose)
 {
-    return cell_flaw(cell_judge(samples, row.variant, row.point, metric), metric, purpose);
+    return cell_flaw(cell_judge(samples, row, metric), metric, purpose);
 }
 
 /* The cell as it stands beside a goal, or in a search.  It lacks the `>` that these ignore. */
-JudgedCell cell_beside_goal(const Samples *samples, guint variant, guint point, const char *metric);
+JudgedCell cell_beside_goal(const Samples *samples, RowId row, const char *metric);

@@ -144,7 +144,7 @@ static void add_cases(GoalParts *parts, const Expect *goal, const Samples *sampl
 static RowVerdict verdict_of_times(const Expect *goal, const Samples *samples, RowId row, const char *percentile)
 {
     double level = percentile_level(measure_find(goal->metric));
-    Estimate time = samples_named(samples, row.variant, row.point, percentile);
+    Estimate time = samples_named(samples, row, percentile);
     RowVerdict verdict = { .row = row, .metric = percentile, .times = percentile, .is_of_share = !isnan(level) };
 
     verdict.goal = goal_as_share(goal);
@@ -269,11 +269,11 @@ GArray *verdict_runs(const Expect *goal, const Samples *samples, const RowVerdic
 Exposure verdict_exposure(const Samples *samples, const RowVerdict *verdict)
 {
     RowId row = verdict->row;
-    Exposure exposure = samples_exposure(samples, row.variant, row.point, verdict->goal.metric);
+    Exposure exposure = samples_exposure(samples, row, verdict->goal.metric);
     if (verdict->times) {
         /* A ratio can be exact although the times are random. */
-        exposure.is_deterministic &= row_is_deterministic(samples, row.variant, row.point);
-        exposure.shows_recovery = validity_shows_recovery(samples, row.variant, row.point);
+        exposure.is_deterministic &= row_is_deterministic(samples, row);
+        exposure.shows_recovery = validity_shows_recovery(samples, row);
     }
     return exposure;
 }

@@ -46,7 +46,7 @@ bool goal_omits_publications(const Expect *goal, const Samples *samples, RowId r
 {
     int share = caveat_share(samples, goal->metric);
     const char *metric = share < 0 ? goal->metric : samples_metric(samples, (guint)share);
-    return absence_affects(samples, row.variant, row.point, metric);
+    return absence_affects(samples, row, metric);
 }
 
 static GoalRow judge_goal(const Expect *goal, guint index, const Samples *samples, RowId row)

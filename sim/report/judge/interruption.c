@@ -26,11 +26,11 @@ static char *growing_runs(const Samples *samples, guint variant)
 {
     size_t growing = 0;
     size_t all = 0;
-    for (guint point = 0; point < samples->points->len; point++) {
-        if (sweep_original(samples, variant, point) != point)
+    for (RowId row = { variant, 0 }; row.point < samples->points->len; row.point++) {
+        if (sweep_original(samples, row) != row.point)
             continue;
 
-        FinalLosses losses = final_losses_of_row(samples, (RowId){ variant, point });
+        FinalLosses losses = final_losses_of_row(samples, row);
         all += losses.runs;
         if (!final_losses_persist(losses))
             continue;
@@ -47,10 +47,10 @@ static char *undefined_runs(const Samples *samples, guint variant)
 {
     size_t undefined = 0;
     size_t all = 0;
-    for (guint point = 0; point < samples->points->len; point++) {
-        size_t runs = row_facts(samples, variant, point)->runs;
-        size_t measured = samples_named(samples, variant, point, HEADLINE_INTERRUPTION).count;
-        if (measured && sweep_original(samples, variant, point) == point) {
+    for (RowId row = { variant, 0 }; row.point < samples->points->len; row.point++) {
+        size_t runs = row_facts(samples, row)->runs;
+        size_t measured = samples_named(samples, row, HEADLINE_INTERRUPTION).count;
+        if (measured && sweep_original(samples, row) == row.point) {
             undefined += runs - measured;
             all += runs;
         }
@@ -112,8 +112,7 @@ static char *common_deadline(const Samples *samples)
 {
     double microseconds = 1;
     FOR_ROWS (row, samples)
-        microseconds =
-            fmax(microseconds, 1e3 * samples_named(samples, row.variant, row.point, INTERRUPTION_LIMIT).value);
+        microseconds = fmax(microseconds, 1e3 * samples_named(samples, row, INTERRUPTION_LIMIT).value);
 
     double step = 1;
     while (microseconds > 100 * step)

@@ -12,38 +12,38 @@
 #define TAIL_SHARE 0.99
 
 /* True if no other variant delivers more, or if the variant is the fastest of those that reach nearly all receivers. */
-static bool is_leader(const Samples *samples, guint variant, guint point)
+static bool is_leader(const Samples *samples, RowId row)
 {
     const char *ratio = headline_metric(samples), *latency = headline_latency(samples);
-    double own_ratio = samples_value(samples, variant, point, ratio);
-    double own_latency = samples_value(samples, variant, point, latency);
+    double own_ratio = samples_value(samples, row, ratio);
+    double own_latency = samples_value(samples, row, latency);
 
     bool leads_delivery = true, leads_tail = own_ratio >= TAIL_SHARE;
     for (guint other = 0; other < samples->variants->len; other++) {
-        double other_ratio = samples_value(samples, other, point, ratio);
+        double other_ratio = samples_value(samples, (RowId){ other, row.point }, ratio);
         if (other_ratio > own_ratio)
             leads_delivery = false;
-        if (other_ratio >= TAIL_SHARE && samples_value(samples, other, point, latency) < own_latency)
+        if (other_ratio >= TAIL_SHARE && samples_value(samples, (RowId){ other, row.point }, latency) < own_latency)
             leads_tail = false;
     }
     return leads_delivery || leads_tail;
 }
 
-bool outage_matters(const Samples *samples, guint variant, guint point)
+bool outage_matters(const Samples *samples, RowId row)
 {
-    if (validity_of(samples, variant, point)->runs_needed == 0)
+    if (validity_of(samples, row)->runs_needed == 0)
         return false;
 
-    bool meets_goal = samples->goal_needs && samples->goal_needs[row_index(samples, (RowId){ variant, point })].is_met;
-    return meets_goal || is_leader(samples, variant, point);
+    bool meets_goal = samples->goal_needs && samples->goal_needs[row_index(samples, row)].is_met;
+    return meets_goal || is_leader(samples, row);
 }
 
 double outage_runs_needed(const Samples *samples)
 {
     double needed = 0;
     FOR_ROWS (row, samples)
-        if (outage_matters(samples, row.variant, row.point))
-            needed = fmax(needed, validity_of(samples, row.variant, row.point)->runs_needed);
+        if (outage_matters(samples, row))
+            needed = fmax(needed, validity_of(samples, row)->runs_needed);
     return needed;
 }
 

@@ -13,7 +13,7 @@ typedef struct GoalNeed {
 
 /* True if the runs of a row can miss a rare outage, and that could change a conclusion: the row leads, meets a goal, or
  * is of the only variant. */
-bool outage_matters(const Samples *samples, guint variant, guint point);
+bool outage_matters(const Samples *samples, RowId row);
 
 /* The runs that these rows need; 0 if there are none, and so no note on a rare outage. */
 double outage_runs_needed(const Samples *samples);

@@ -59,11 +59,11 @@ typedef struct {
 } RunCounts;
 
 /* Removes the runs of a row that have REMARK_LOAD_PASSED from a set of replications. */
-static void remove_passed(const Samples *samples, guint variant, guint point, GHashTable *runs)
+static void remove_passed(const Samples *samples, RowId id, GHashTable *runs)
 {
     static const char sql[] =
         "SELECT replication FROM run JOIN remark ON remark.run = run.id WHERE topic = ?4 AND " QUERY_ROW;
-    g_autoptr(sqlite3_stmt) row = query_of_row(samples, (RowId){ variant, point }, sql, REMARK_LOAD_PASSED);
+    g_autoptr(sqlite3_stmt) row = query_of_row(samples, id, sql, REMARK_LOAD_PASSED);
     while (sql_next(row))
         g_hash_table_remove(runs, GUINT_TO_POINTER(sqlite3_column_int64(row, 0)));
 }
@@ -83,7 +83,7 @@ static const GArray *telling_metrics(const Samples *samples)
     return metrics;
 }
 
-static RunCounts count_runs(const Samples *samples, guint variant, guint point)
+static RunCounts count_runs(const Samples *samples, RowId row)
 {
     /* Sets of replications.  A run whose load was not checked is in neither. */
     g_autoptr(GHashTable) checked = g_hash_table_new(NULL, NULL);
@@ -95,7 +95,7 @@ static RunCounts count_runs(const Samples *samples, guint variant, guint point)
         guint m = g_array_index(metrics, guint, k);
         double limit = limit_of(samples_metric(samples, m), false);
         guint runs;
-        const Sample *list = samples_of(samples, variant, point, m, &runs);
+        const Sample *list = samples_of(samples, row, m, &runs);
         for (guint i = 0; i < runs; i++) {
             g_hash_table_add(checked, GUINT_TO_POINTER(list[i].replication));
             if (list[i].value > limit)
@@ -106,17 +106,17 @@ static RunCounts count_runs(const Samples *samples, guint variant, guint point)
     }
 
     if (g_hash_table_size(overloaded) > g_hash_table_size(with_nodes)) /* some have only a high utilization */
-        remove_passed(samples, variant, point, overloaded);
+        remove_passed(samples, row, overloaded);
     return (RunCounts){ g_hash_table_size(checked), g_hash_table_size(overloaded) };
 }
 
-guint overload_run_count(const Samples *samples, guint variant, guint point)
+guint overload_run_count(const Samples *samples, RowId row)
 {
-    return count_runs(samples, variant, point).overloaded;
+    return count_runs(samples, row).overloaded;
 }
 
-bool overload_of_row(const Samples *samples, guint variant, guint point)
+bool overload_of_row(const Samples *samples, RowId row)
 {
-    RunCounts runs = count_runs(samples, variant, point);
+    RunCounts runs = count_runs(samples, row);
     return overload_is_usual(runs.overloaded, runs.checked);
 }

@@ -21,7 +21,7 @@ double overload_peak_load(const RunResult *result);
 /* True if a row with so many overloaded runs is overloaded. */
 bool overload_is_usual(guint overloaded, guint runs);
 
-bool overload_of_row(const Samples *samples, guint variant, guint point);
+bool overload_of_row(const Samples *samples, RowId row);
 
 /* The number of overloaded runs of a row. */
-guint overload_run_count(const Samples *samples, guint variant, guint point);
+guint overload_run_count(const Samples *samples, RowId row);

@@ -88,14 +88,14 @@ static double runs_for_time(const Expect *expect, const Samples *samples, RowId 
     if (expect->op == EXPECT_EQ || isinf(goal_most(expect)) || !measure_is_time(expect->metric) ||
         goal_is_exact(expect))
         return 0;
-    return validity_runs_for_time(samples, row.variant, row.point, expect->metric, goal_most(expect));
+    return validity_runs_for_time(samples, row, expect->metric, goal_most(expect));
 }
 
 /* No interval shows that a goal of 100 % is in danger, but the table `risk` can. */
 static double runs_for_rare_failure(const Expect *expect, const Samples *samples, RowId row)
 {
     bool asks_for_all = goal_is_exact(expect) && is_delivery_ratio(expect->metric) && expect->value == 1;
-    return asks_for_all ? validity_of(samples, row.variant, row.point)->runs_needed : 0;
+    return asks_for_all ? validity_of(samples, row)->runs_needed : 0;
 }
 
 static Doubt doubt_of(const Expect *expect, const Samples *samples, const RowVerdict *verdict)

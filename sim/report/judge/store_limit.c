@@ -12,8 +12,8 @@ const Param *catch_up_limit(const Samples *samples, RowId row)
 {
     static const char sql[] = "SELECT 1 FROM run WHERE " QUERY_ROW " AND EXISTS "
                               "(SELECT 1 FROM histogram WHERE histogram.run = run.id AND name = ?4)";
-    bool has_open_gaps = samples_value(samples, row.variant, row.point, "caught_up_ratio") < 1;
-    const Section *protocol = settings_section(settings_of(samples, row.variant, row.point), "protocol");
+    bool has_open_gaps = samples_value(samples, row, "caught_up_ratio") < 1;
+    const Section *protocol = settings_section(settings_of(samples, row), "protocol");
     const Variant *kind = has_open_gaps && protocol ? written_kind(protocol) : NULL;
     const Param *store = kind ? kind_key_with(kind, KEY_STORES) : NULL;
 

@@ -24,12 +24,12 @@ double late_crash_effect(const Samples *samples);
 
 /* Names a variant and a sweep point after `preposition`: " for tree with 20 % of the nodes crashed".  Leaves out what
  * the results have only one of.  Free the text. */
-char *caveat_setting(const Samples *samples, guint variant, guint point, const char *preposition);
+char *caveat_setting(const Samples *samples, RowId row, const char *preposition);
 
 #define CAVEAT_FULL_COVERAGE 0.99 /* with fewer cases, a p99 says nothing about all of them */
 
 /* The share of its cases that a metric covers in a row, without the misses of departures.h; NaN if it is unknown. */
-double caveat_coverage(const Samples *samples, guint variant, guint point, const char *metric);
+double caveat_coverage(const Samples *samples, RowId row, const char *metric);
 
 /* True if a share of the cases is below CAVEAT_FULL_COVERAGE. */
 bool caveat_share_is_low(double share);
@@ -41,10 +41,10 @@ bool metric_is_maximum(const char *metric);
 bool caveat_share_earns_mark(double share, const char *metric);
 
 /* True if caveat_coverage() earns a mark.  Tables and figures show it. */
-bool caveat_is_partial(const Samples *samples, guint variant, guint point, const char *metric);
+bool caveat_is_partial(const Samples *samples, RowId row, const char *metric);
 
 /* Says why caveat_is_partial() holds in a row, such as "delivery ratio below 99 %".  The text is never freed. */
-const char *caveat_condition(const Samples *samples, guint variant, guint point, const char *metric);
+const char *caveat_condition(const Samples *samples, RowId row, const char *metric);
 
 /* Returns the sentence on which cases a metric covers, whatever the results are; NULL if it declares none. */
 const char *caveat_sentence(const char *metric);

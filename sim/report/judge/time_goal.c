@@ -58,7 +58,7 @@ GArray *goal_shares(const Expect *goal, const char *percentile, const Samples *s
 
     /* Without a ratio, only the whole row shows how many cases are missing. */
     bool has_ratio = metric_cases(measure_find(goal->metric)) != NULL;
-    double coverage = has_ratio ? 1 : fmin(caveat_coverage(samples, row.variant, row.point, goal->metric), 1);
+    double coverage = has_ratio ? 1 : fmin(caveat_coverage(samples, row, goal->metric), 1);
 
     for (guint i = 0; i < shares->len; i++) {
         Sample *run = &g_array_index(shares, Sample, i);

@@ -16,7 +16,7 @@
 
 static double count_in(const Samples *samples, RowId row, const char *metric, const char *sender)
 {
-    return account_count(samples, row.variant, row.point, metric, sender);
+    return account_count(samples, row, metric, sender);
 }
 
 /* Losing slow work ends the work earlier, which can raise its rate. */
@@ -111,9 +111,9 @@ static bool lead_comes_from_fewer_cases(const Samples *samples, const char *metr
         return false;
 
     const char *count = measure_of_same_part("deliveries", metric);
-    double own = samples_value(samples, winner.variant, winner.point, count);
+    double own = samples_value(samples, winner, count);
     int p99 = samples_find(samples->metrics, measure_of_same_part("latency_p99_ms", metric));
-    if (p99 < 0 || own >= CAVEAT_FULL_COVERAGE * samples_value(samples, rival.variant, rival.point, count))
+    if (p99 < 0 || own >= CAVEAT_FULL_COVERAGE * samples_value(samples, rival, count))
         return false;
 
     Finding lead =

@@ -19,8 +19,8 @@ enum { MAX_QUOTED_LENGTH = 48 };
 static bool is_out_of_reach(const Samples *samples, const RowId *row, const Section *sender, const char *key)
 {
     const double safety_factor = 10;
-    Estimate planned = samples_named(samples, row->variant, row->point, account_metric(ACCOUNT_PLANNED, sender->name));
-    double unwanted = account_count(samples, row->variant, row->point, ACCOUNT_UNWANTED, sender->name);
+    Estimate planned = samples_named(samples, *row, account_metric(ACCOUNT_PLANNED, sender->name));
+    double unwanted = account_count(samples, *row, ACCOUNT_UNWANTED, sender->name);
     double limit = value_constant(written_value(sender, key));
     return planned.count && planned.most > 0 && safety_factor * (planned.most + unwanted) < limit;
 }

@@ -18,7 +18,7 @@ typedef enum { BY_DATAGRAMS = 1, BY_BOTH = 2, BY_CONNECTIONS = 4 } Transport;
 static guint transport_of(const Description *setup, guint i)
 {
     const RowId *row = description_row(setup, i);
-    Estimate share = samples_named(setup->samples, row->variant, row->point, "connection_share");
+    Estimate share = samples_named(setup->samples, *row, "connection_share");
     /* Results without phrases are older than this metric, so there it is a plug-in's, even if that is not loaded. */
     if (!share.count || !measure_is_built_in("connection_share") || !variant_phrases(setup->samples, row->variant))
         return 0;
@@ -75,8 +75,8 @@ static bool has_large_packets(const Description *setup)
 {
     for (guint i = 0; i < setup->rows->len; i++) {
         const RowId *row = description_row(setup, i);
-        double bytes = samples_value(setup->samples, row->variant, row->point, "payload_bytes");
-        if (bytes > LARGE_PACKET * samples_value(setup->samples, row->variant, row->point, "payload_messages"))
+        double bytes = samples_value(setup->samples, *row, "payload_bytes");
+        if (bytes > LARGE_PACKET * samples_value(setup->samples, *row, "payload_messages"))
             return true;
     }
     return false;
@@ -167,7 +167,7 @@ static bool has_lost_messages(const Description *setup)
     for (guint i = 0; i < setup->rows->len; i++) {
         const RowId *row = description_row(setup, i);
         for (size_t k = 0; k < G_N_ELEMENTS(losses); k++)
-            if (samples_value(setup->samples, row->variant, row->point, losses[k]) > 0)
+            if (samples_value(setup->samples, *row, losses[k]) > 0)
                 return true;
     }
     return false;

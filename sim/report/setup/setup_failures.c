@@ -83,8 +83,8 @@ static Range nodes_hit(const Description *setup, const Section *section, const P
     Range hit = RANGE_EMPTY;
     for (guint i = 0; i < setup->rows->len; i++) {
         const RowId *row = description_row(setup, i);
-        Estimate stored = samples_named(setup->samples, row->variant, row->point, metric);
-        size_t runs = samples_named(setup->samples, row->variant, row->point, "events").count;
+        Estimate stored = samples_named(setup->samples, *row, metric);
+        size_t runs = samples_named(setup->samples, *row, "events").count;
         const Ini *settings = description_settings(setup, i);
         if ((!runs && !description_is_planned(setup)) || !settings_section(settings, section->title))
             continue;

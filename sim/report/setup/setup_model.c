@@ -138,7 +138,7 @@ static const char *only_source(const Description *setup)
     const char *source = NULL;
     for (guint i = 0; i < setup->rows->len; i++) {
         const RowId *row = description_row(setup, i);
-        const char *own = row_facts(setup->samples, row->variant, row->point)->source;
+        const char *own = row_facts(setup->samples, *row)->source;
         if (i && own != source)
             return NULL;
         source = own;

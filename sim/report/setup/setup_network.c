@@ -182,8 +182,8 @@ static void add_held_source(Description *setup, const Section *section)
     size_t holding = 0, runs = 0;
     for (guint i = 0; i < setup->rows->len; i++) {
         const RowId *row = description_row(setup, i);
-        holding += samples_named(setup->samples, row->variant, row->point, metric).count;
-        runs += samples_named(setup->samples, row->variant, row->point, "events").count;
+        holding += samples_named(setup->samples, *row, metric).count;
+        runs += samples_named(setup->samples, *row, "events").count;
     }
 
     if (holding)

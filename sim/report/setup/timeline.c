@@ -107,9 +107,9 @@ static void read_stream(Reader *reader, const Ini *settings, double publications
     timeline->is_estimate = true;
 }
 
-static void read_first_run(Reader *reader, guint variant, guint point, Timeline *timeline)
+static void read_first_run(Reader *reader, RowId row, Timeline *timeline)
 {
-    const Ini *settings = settings_of(reader->samples, variant, point);
+    const Ini *settings = settings_of(reader->samples, row);
     const char *nodes = settings_value(settings, "overlay", "nodes");
     if (!nodes || !parse_number(nodes, &timeline->nodes, NULL))
         timeline->nodes = number_in(first_row(reader, NODES), 0);
@@ -124,12 +124,12 @@ static void read_first_run(Reader *reader, guint variant, guint point, Timeline 
     else if (first_row(reader, SETTLING))
         timeline->settle = settle;
 
-    Estimate publications = samples_named(reader->samples, variant, point, "publications");
-    const RowFacts *facts = row_facts(reader->samples, variant, point);
+    Estimate publications = samples_named(reader->samples, row, "publications");
+    const RowFacts *facts = row_facts(reader->samples, row);
     if (facts->recorded) {
         timeline->first_publication = facts->stream.first;
         timeline->last_publication = facts->stream.last;
-    } else if (publications.value > 0 && samples_value(reader->samples, variant, point, "publications_skipped") == 0) {
+    } else if (publications.value > 0 && samples_value(reader->samples, row, "publications_skipped") == 0) {
         read_stream(reader, settings, fmax(publications.least, 1), timeline);
     }
 }
@@ -165,7 +165,7 @@ static Timeline *timelines_read(const Samples *samples)
         Timeline *timeline = &timelines[row_index(samples, row)];
         reader.run = sqlite3_column_int64(runs, 0);
         if (timeline->runs++ == 0)
-            read_first_run(&reader, row.variant, row.point, timeline);
+            read_first_run(&reader, row, timeline);
         read_length(&reader, timeline);
     }
 

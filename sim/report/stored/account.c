@@ -17,9 +17,9 @@ const char *account_metric(const char *metric, const char *section)
     return g_intern_string(name);
 }
 
-double account_count(const Samples *samples, guint variant, guint point, const char *metric, const char *section)
+double account_count(const Samples *samples, RowId row, const char *metric, const char *section)
 {
-    return samples_value(samples, variant, point, account_metric(metric, section));
+    return samples_value(samples, row, account_metric(metric, section));
 }
 
 bool account_occurs(const Samples *samples, const char *metric)
@@ -70,22 +70,22 @@ static const char *item_of(const Section *section)
 }
 
 /* Earlier results have only the ratios. */
-static bool plans_items(const Samples *samples, guint variant, guint point, const char *sender)
+static bool plans_items(const Samples *samples, RowId row, const char *sender)
 {
-    return account_count(samples, variant, point, ACCOUNT_PLANNED, sender) > 0 ||
-           account_count(samples, variant, point, ACCOUNT_EXTRA, sender) > 0 ||
-           samples_named(samples, variant, point, account_metric(WORK_COMPLETED, sender)).count ||
-           samples_named(samples, variant, point, account_metric(WORK_RECEIVED, sender)).count;
+    return account_count(samples, row, ACCOUNT_PLANNED, sender) > 0 ||
+           account_count(samples, row, ACCOUNT_EXTRA, sender) > 0 ||
+           samples_named(samples, row, account_metric(WORK_COMPLETED, sender)).count ||
+           samples_named(samples, row, account_metric(WORK_RECEIVED, sender)).count;
 }
 
-GPtrArray *account_senders(const Samples *samples, guint variant, guint point)
+GPtrArray *account_senders(const Samples *samples, RowId row)
 {
     GPtrArray *senders = g_ptr_array_new();
-    const GPtrArray *sections = settings_of(samples, variant, point)->sections;
+    const GPtrArray *sections = settings_of(samples, row)->sections;
     for (guint i = 0; i < sections->len; i++) {
         const Section *section = sections->pdata[i];
         const char *name = item_of(section) ? g_intern_string(section->name) : NULL;
-        if (name && plans_items(samples, variant, point, name) && !g_ptr_array_find(senders, name, NULL))
+        if (name && plans_items(samples, row, name) && !g_ptr_array_find(senders, name, NULL))
             g_ptr_array_add(senders, (gpointer)name);
     }
     return senders;
@@ -95,26 +95,25 @@ const char *account_pooling(const Samples *samples)
 {
     bool pools = false;
     FOR_ROWS (row, samples) {
-        double others = samples_value(samples, row.variant, row.point, "rpc_planned") +
-                        samples_value(samples, row.variant, row.point, "producer_planned");
-        if (others > 0 && samples_value(samples, row.variant, row.point, "socket_planned") > 0)
+        double others = samples_value(samples, row, "rpc_planned") + samples_value(samples, row, "producer_planned");
+        if (others > 0 && samples_value(samples, row, "socket_planned") > 0)
             return "Where a run has sockets and other senders, the completed share and its time cover only the others.";
 
-        g_autoptr(GPtrArray) senders = account_senders(samples, row.variant, row.point);
+        g_autoptr(GPtrArray) senders = account_senders(samples, row);
         pools |= senders->len > 1;
     }
     return pools ? "The completed share and its time cover all senders of a run together." : NULL;
 }
 
-GPtrArray *account_consumers(const Samples *samples, guint variant, guint point)
+GPtrArray *account_consumers(const Samples *samples, RowId row)
 {
     GPtrArray *consumers = g_ptr_array_new();
-    const GPtrArray *sections = settings_of(samples, variant, point)->sections;
+    const GPtrArray *sections = settings_of(samples, row)->sections;
     bool is_recorded = measure_is_built_in(ACCOUNT_ADDRESSED) && measure_is_built_in(ACCOUNT_PROCESSED);
     for (guint i = 0; is_recorded && i < sections->len; i++) {
         const Section *section = sections->pdata[i];
         if (g_str_equal(section->kind, "consumer") &&
-            samples_named(samples, variant, point, account_metric(ACCOUNT_ADDRESSED, section->name)).count)
+            samples_named(samples, row, account_metric(ACCOUNT_ADDRESSED, section->name)).count)
             g_ptr_array_add(consumers, (gpointer)g_intern_string(section->name));
     }
     return consumers;
@@ -134,9 +133,9 @@ static const char *item_in(const Ini *settings, const char *sender)
     return found;
 }
 
-const char *account_item(const Samples *samples, guint variant, guint point, const char *sender)
+const char *account_item(const Samples *samples, RowId row, const char *sender)
 {
-    const char *item = item_in(settings_of(samples, variant, point), sender);
+    const char *item = item_in(settings_of(samples, row), sender);
     return item ? item : "item";
 }
 

@@ -22,16 +22,16 @@ bool account_is_recorded(const Samples *samples);
 GPtrArray *account_states(const Samples *samples);
 
 /* Returns the names of the sections that plan items in a row, in the order of the scenario. */
-GPtrArray *account_senders(const Samples *samples, guint variant, guint point);
+GPtrArray *account_senders(const Samples *samples, RowId row);
 
 /* The same for the consumers that complete items.  Relays are not among them. */
-GPtrArray *account_consumers(const Samples *samples, guint variant, guint point);
+GPtrArray *account_consumers(const Samples *samples, RowId row);
 
 /* Returns a sentence on what the overall ratio and time cover; NULL if no row has several senders. */
 const char *account_pooling(const Samples *samples);
 
 /* Returns what a sender plans, in the singular: "call", "message", or "item" if sections of both kinds have its name. */
-const char *account_item(const Samples *samples, guint variant, guint point, const char *sender);
+const char *account_item(const Samples *samples, RowId row, const char *sender);
 
 /* The same for all rows, and for all senders if `sender` is NULL.  Returns NULL if they plan different things. */
 const char *account_shared_item(const Samples *samples, const char *sender);
@@ -45,7 +45,7 @@ const char *account_words(const Samples *samples, const char *declared);
 const char *account_metric(const char *metric, const char *section);
 
 /* Returns the mean of a count, or 0.  `section` is NULL for the whole run. */
-double account_count(const Samples *samples, guint variant, guint point, const char *metric, const char *section);
+double account_count(const Samples *samples, RowId row, const char *metric, const char *section);
 
 /* Returns the metrics of the drop reasons of queues, brokers and ZeroMQ that occur in some row.  They count copies. */
 GPtrArray *account_drops(const Samples *samples);

@@ -20,9 +20,8 @@
 #include "scenario/own/time_metrics.h"
 
 typedef struct {
-    guint variant, point, metric;
-    guint against; /* the other variant of a difference; ALONE for a cell */
-    guint against_point;
+    RowPair rows; /* the variant of the base is ALONE for a cell */
+    guint metric;
     DifferenceKind kind;
     double confidence;
 } EntryKey;
@@ -51,9 +50,10 @@ static guint key_hash(gconstpointer data)
 {
     const guint prime = 1000003;
     const EntryKey *key = data;
+    RowId row = key->rows.other;
 
     /* The metrics of a row are read one after the other, so their entries should be neighbors in the table. */
-    return ((key->variant * prime + key->point) * prime + key->against) * prime + key->metric;
+    return ((row.variant * prime + row.point) * prime + key->rows.base.variant) * prime + key->metric;
 }
 
 static gboolean key_equal(gconstpointer a, gconstpointer b)
@@ -63,7 +63,7 @@ static gboolean key_equal(gconstpointer a, gconstpointer b)
 
 static void entry_free(gpointer entry)
 {
-    if (((EntryKey *)entry)->against == ALONE)
+    if (((EntryKey *)entry)->rows.base.variant == ALONE)
         g_free(((CellEntry *)entry)->cell.judged);
     g_free(entry);
 }
@@ -90,16 +90,14 @@ static bool pools_cases(const char *metric, const CellEstimates *cell)
            cell->mean.least != cell->mean.most;
 }
 
-static CellEstimates cell_compute(const Samples *samples, guint variant, guint point, guint metric)
+static CellEstimates cell_compute(const Samples *samples, RowId row, guint metric)
 {
     const char *name = samples_metric(samples, metric);
-    RowId row = { variant, point };
     g_autoptr(GArray) runs = percentile_runs(samples, row, metric);
     CellEstimates cell = { .trials = runs_trials(name, runs) };
-    Exposure exposure = cell.trials > 0 ? samples_exposure(samples, variant, point, name)
-                                        : validity_of(samples, variant, point)->exposure;
+    Exposure exposure = cell.trials > 0 ? samples_exposure(samples, row, name) : validity_of(samples, row)->exposure;
     if (time_metric_find(name)) /* a ratio can be exact although the times are random */
-        exposure.is_deterministic &= row_is_deterministic(samples, variant, point);
+        exposure.is_deterministic &= row_is_deterministic(samples, row);
 
     cell.mean = runs_estimate(name, runs, false, &exposure, samples->confidence);
     cell.pooled = runs_estimate(name, runs, true, &exposure, samples->confidence);
@@ -111,29 +109,27 @@ static CellEstimates cell_compute(const Samples *samples, guint variant, guint p
         Estimate percentile = percentile_of_runs(samples, row, name, runs, cell.mean);
         cell.mean = cell.pooled = estimate_unless_client_may_move(name, percentile, &exposure);
     }
-    cell.mean.few_runs = cell.pooled.few_runs = validity_of(samples, variant, point)->runs_needed > 0;
+    cell.mean.few_runs = cell.pooled.few_runs = validity_of(samples, row)->runs_needed > 0;
 
     bool is_bound = row_bound(samples, row, name) != BOUND_NONE;
     cell.mean.cut = is_bound && cell.mean.count;
     cell.pooled.cut = is_bound && cell.pooled.count;
 
     if (is_interruption(name)) {
-        Estimate ratio = samples_named(samples, variant, point, HEADLINE_OF_FAILURE);
+        Estimate ratio = samples_named(samples, row, HEADLINE_OF_FAILURE);
         double unseen_cost = interruption_unseen_cost(samples, row, ratio);
         cell.mean = interruption_interval(cell.mean, unseen_cost);
     }
     return cell;
 }
 
-const CellEstimates *samples_cell(const Samples *samples, guint variant, guint point, guint metric)
+const CellEstimates *samples_cell(const Samples *samples, RowId row, guint metric)
 {
-    EntryKey key = {
-        .variant = variant, .point = point, .metric = metric, .against = ALONE, .confidence = samples->confidence
-    };
+    EntryKey key = { .rows = { row, { ALONE, 0 } }, .metric = metric, .confidence = samples->confidence };
     CellEntry *entry = g_hash_table_lookup(entries_of(samples), &key);
     if (!entry) {
         entry = g_new(CellEntry, 1);
-        *entry = (CellEntry){ key, cell_compute(samples, variant, point, metric) };
+        *entry = (CellEntry){ key, cell_compute(samples, row, metric) };
         g_hash_table_add(entries_of(samples), entry);
     }
     return &entry->cell;
@@ -150,7 +146,7 @@ static bool needs_pooling(const char *metric, const CellEstimates *cell)
 static Estimate value_in_runs(const Samples *samples, RowId row, guint metric, const GArray *used, bool pooled)
 {
     const char *name = samples_metric(samples, metric);
-    const CellEstimates *cell = samples_cell(samples, row.variant, row.point, metric);
+    const CellEstimates *cell = samples_cell(samples, row, metric);
     Estimate all = pooled ? cell->pooled : cell->mean;
     if (!used->len || used->len == all.count)
         return all;
@@ -163,23 +159,23 @@ Paired row_pair_subtract(const Samples *samples, RowPair rows, const char *metri
                          bool pooled)
 {
     /* The pairs alone would waste the runs that `precision` has added to one row. */
-    guint count = row_facts(samples, rows.other.variant, rows.other.point)->runs;
-    if (samples_have_precision(samples) && count != row_facts(samples, rows.base.variant, rows.base.point)->runs)
+    guint count = row_facts(samples, rows.other)->runs;
+    if (samples_have_precision(samples) && count != row_facts(samples, rows.base)->runs)
         return runs_subtract_means(metric, runs, base, pooled, samples->confidence);
     return runs_subtract(metric, runs, base, pooled, samples->confidence);
 }
 
 static Difference difference_compute(const Samples *samples, EntryKey key)
 {
+    RowPair rows = key.rows;
     const char *name = samples_metric(samples, key.metric);
-    const CellEstimates *other = samples_cell(samples, key.variant, key.point, key.metric);
-    const CellEstimates *base = samples_cell(samples, key.against, key.against_point, key.metric);
+    const CellEstimates *other = samples_cell(samples, rows.other, key.metric);
+    const CellEstimates *base = samples_cell(samples, rows.base, key.metric);
     bool pooled = key.kind == DIFFERENCE_REPORTED && other->mean.count && base->mean.count &&
                   (needs_pooling(name, other) || needs_pooling(name, base));
     pooled |=
         !metric_text(measure_find(name), METRIC_HISTOGRAM) && (pools_cases(name, other) || pools_cases(name, base));
 
-    RowPair rows = { { key.variant, key.point }, { key.against, key.against_point } };
     g_autoptr(GArray) runs = percentile_runs(samples, rows.other, key.metric);
     g_autoptr(GArray) partners = percentile_runs(samples, rows.base, key.metric);
     bool are_percentiles = runs->len && partners->len && percentile_is_pooled(samples, rows.other, name) &&
@@ -189,8 +185,8 @@ static Difference difference_compute(const Samples *samples, EntryKey key)
     if (pooled && isnan(paired.difference.value)) /* one variant has delivered nothing in the pairs */
         paired = runs_subtract(name, runs, partners, false, samples->confidence);
 
-    ExposedRatio own = { other->mean, &validity_of(samples, key.variant, key.point)->exposure };
-    ExposedRatio against = { base->mean, &validity_of(samples, key.against, key.against_point)->exposure };
+    ExposedRatio own = { other->mean, &validity_of(samples, rows.other)->exposure };
+    ExposedRatio against = { base->mean, &validity_of(samples, rows.base)->exposure };
     paired.difference = delivery_difference(name, paired.difference, own, against);
 
     if (runs->len && other->mean.exact && base->mean.exact) {
@@ -204,13 +200,7 @@ static Difference difference_compute(const Samples *samples, EntryKey key)
 Difference row_pair_difference(const Samples *samples, DifferenceKind kind, RowPair rows, guint metric)
 {
     bool is_cost = measure_is_pooled(samples_metric(samples, metric));
-    EntryKey key = { .variant = rows.other.variant,
-                     .point = rows.other.point,
-                     .metric = metric,
-                     .against = rows.base.variant,
-                     .against_point = rows.base.point,
-                     .kind = is_cost ? kind : DIFFERENCE_OF_MEANS,
-                     .confidence = samples->confidence };
+    EntryKey key = { rows, metric, is_cost ? kind : DIFFERENCE_OF_MEANS, samples->confidence };
 
     DifferenceEntry *entry = g_hash_table_lookup(entries_of(samples), &key);
     if (!entry) {
@@ -223,29 +213,29 @@ Difference row_pair_difference(const Samples *samples, DifferenceKind kind, RowP
 
 /* ---- reading them ---- */
 
-Estimate samples_mean(const Samples *samples, guint variant, guint point, guint metric)
+Estimate samples_mean(const Samples *samples, RowId row, guint metric)
 {
-    return samples_cell(samples, variant, point, metric)->mean;
+    return samples_cell(samples, row, metric)->mean;
 }
 
-Estimate samples_reported(const Samples *samples, guint variant, guint point, const char *metric)
+Estimate samples_reported(const Samples *samples, RowId row, const char *metric)
 {
     int m = samples_find(samples->metrics, metric);
-    const CellEstimates *cell = m < 0 ? NULL : samples_cell(samples, variant, point, (guint)m);
-    return cell && needs_pooling(metric, cell) ? cell->pooled : samples_named(samples, variant, point, metric);
+    const CellEstimates *cell = m < 0 ? NULL : samples_cell(samples, row, (guint)m);
+    return cell && needs_pooling(metric, cell) ? cell->pooled : samples_named(samples, row, metric);
 }
 
-Estimate samples_named(const Samples *samples, guint variant, guint point, const char *metric)
+Estimate samples_named(const Samples *samples, RowId row, const char *metric)
 {
     int m = samples_find(samples->metrics, metric);
     if (m < 0)
         return (Estimate){ .value = NAN, .low = NAN, .high = NAN };
-    return samples_mean(samples, variant, point, (guint)m);
+    return samples_mean(samples, row, (guint)m);
 }
 
-double samples_value(const Samples *samples, guint variant, guint point, const char *metric)
+double samples_value(const Samples *samples, RowId row, const char *metric)
 {
-    Estimate mean = samples_named(samples, variant, point, metric);
+    Estimate mean = samples_named(samples, row, metric);
     return mean.count ? mean.value : 0;
 }
 
@@ -255,7 +245,7 @@ Range samples_range(const Samples *samples, const char *metric)
     if (!means && samples_find(samples->metrics, metric) >= 0) {
         means = g_memdup2(&RANGE_EMPTY, sizeof *means);
         FOR_ROWS (row, samples)
-            range_add(means, samples_named(samples, row.variant, row.point, metric).value);
+            range_add(means, samples_named(samples, row, metric).value);
         g_hash_table_insert(samples->extremes, g_strdup(metric), means);
     }
     return means ? *means : RANGE_EMPTY;
@@ -265,7 +255,7 @@ double samples_spread(const Samples *samples, guint point, guint metric)
 {
     Range means = RANGE_EMPTY;
     for (guint v = 0; v < samples->variants->len; v++)
-        range_add(&means, samples_mean(samples, v, point, metric).value);
+        range_add(&means, samples_mean(samples, (RowId){ v, point }, metric).value);
 
     return isnan(means.min) ? 0 : means.max - means.min;
 }

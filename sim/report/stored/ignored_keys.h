@@ -11,4 +11,4 @@ const VariantPhrases *variant_phrases(const Samples *samples, guint variant);
 bool variant_ignores(const Samples *samples, guint variant, const char *section, const char *key);
 
 /* Like settings_of(), but without these keys. */
-const Ini *settings_in_effect(const Samples *samples, guint variant, guint point);
+const Ini *settings_in_effect(const Samples *samples, RowId row);

@@ -11,13 +11,12 @@ enum { WORST_RUN_FACTOR = 2 };
 
 static double publications_due(const Samples *samples, RowId row)
 {
-    return samples_value(samples, row.variant, row.point, "publications") +
-           samples_value(samples, row.variant, row.point, "publications_skipped");
+    return samples_value(samples, row, "publications") + samples_value(samples, row, "publications_skipped");
 }
 
 double row_publication_interval(const Samples *samples, RowId row)
 {
-    DueTimes stream = row_facts(samples, row.variant, row.point)->stream;
+    DueTimes stream = row_facts(samples, row)->stream;
     double due = publications_due(samples, row);
     return due > 1 ? fmax(stream.last - stream.first, 0) / (due - 1) : 0;
 }
@@ -25,10 +24,10 @@ double row_publication_interval(const Samples *samples, RowId row)
 /* The mean number in the runs that were hit.  If chance has spared all runs, the ratio covers the whole stream. */
 static double publications_at_risk(const Samples *samples, RowId row)
 {
-    const RowFacts *facts = row_facts(samples, row.variant, row.point);
+    const RowFacts *facts = row_facts(samples, row);
     if (facts->due_during > 0)
         return facts->due_during / fmax(facts->recorded - facts->unharmed - facts->without_phase, 1);
-    return validity_lacks_crashes(samples, row.variant, row.point) ? publications_due(samples, row) : 0;
+    return validity_lacks_crashes(samples, row) ? publications_due(samples, row) : 0;
 }
 
 double interruption_unseen_cost(const Samples *samples, RowId row, Estimate ratio)

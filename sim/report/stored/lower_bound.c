@@ -91,7 +91,7 @@ static bool series_is_steady(const Samples *samples, RowId row, const char *metr
     const char *maximum = measure_of_same_part("latency_max_ms", metric);
     g_autoptr(sqlite3_stmt) growth = query_of_row(samples, row, sql, is_percentile ? metric : maximum);
 
-    DueTimes stream = row_facts(samples, row.variant, row.point)->stream;
+    DueTimes stream = row_facts(samples, row)->stream;
     sqlite3_bind_double(growth, 7, (stream.first + stream.last) / 2);
     return sql_next(growth) && fabs(query_number(growth, 0) - 1) < noise;
 }
@@ -103,7 +103,7 @@ bool latency_keeps_growing(const Samples *samples, RowId row, const char *metric
     if (!metric_is_delivery_latency(declared) || !queues_keep_growing(samples, row))
         return false;
 
-    const RowFacts *facts = row_facts(samples, row.variant, row.point);
+    const RowFacts *facts = row_facts(samples, row);
     if (g_str_equal(metric_cases(declared)->share, HEADLINE_OF_FAILURE) && facts->during.last < facts->stream.last)
         return false;
 
@@ -114,7 +114,7 @@ bool latency_keeps_growing(const Samples *samples, RowId row, const char *metric
 
 Bound row_bound(const Samples *samples, RowId row, const char *metric)
 {
-    const Validity *validity = validity_of(samples, row.variant, row.point);
+    const Validity *validity = validity_of(samples, row);
     RunsOfRow runs = { samples, row, ALL_RUNS };
 
     if (validity->lacks_rounds && metric_is(measure_find(metric), METRIC_IN_COST_WINDOW) && !measure_is_share(metric))

@@ -33,7 +33,7 @@ bool model_owns_metric(const char *metric)
     return model_of_metric(metric) != NULL;
 }
 
-bool model_is_unused(const Samples *samples, guint variant, guint point, const char *metric)
+bool model_is_unused(const Samples *samples, RowId row, const char *metric)
 {
     const Model *model = model_of_metric(metric);
     if (!model)
@@ -46,16 +46,16 @@ bool model_is_unused(const Samples *samples, guint variant, guint point, const c
     /* The metrics that all senders share are declared by one model, with what they need. */
     bool is_shared = metric_text(metric_find(base), METRIC_NEEDS) != NULL;
     for (guint i = 0; models[i]; i++)
-        if ((is_shared || models[i] == model) && has_section(settings_of(samples, variant, point), models[i], section))
+        if ((is_shared || models[i] == model) && has_section(settings_of(samples, row), models[i], section))
             return false;
     return true;
 }
 
 bool row_has_carrier(const Samples *samples, RowId row)
 {
-    const char *over = settings_value(settings_of(samples, row.variant, row.point), "protocol", "over");
+    const char *over = settings_value(settings_of(samples, row), "protocol", "over");
     return over && !g_str_equal(over, "datagram") && !g_str_equal(over, "connection") &&
-           samples_value(samples, row.variant, row.point, "packet_bytes") > 0;
+           samples_value(samples, row, "packet_bytes") > 0;
 }
 
 bool cost_omits_traffic(const Samples *samples, RowId row, const char *metric)

@@ -11,7 +11,7 @@
 bool model_owns_metric(const char *metric);
 
 /* True if `metric` belongs to a communication model, or to one of its sections, that this row does not declare. */
-bool model_is_unused(const Samples *samples, guint variant, guint point, const char *metric);
+bool model_is_unused(const Samples *samples, RowId row, const char *metric);
 
 /* True if a communication model carries the protocol of this row.  Its headers and retransmissions are then in no cost. */
 bool row_has_carrier(const Samples *samples, RowId row);

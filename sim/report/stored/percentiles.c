@@ -92,7 +92,7 @@ static double linearize(const Samples *samples, RowId row, const char *metric, G
 
     /* The interval is costly, and the cell has that of all runs. */
     g_autoptr(PooledTimes) pool = times_pool(times_of_row(samples, row, metric), runs);
-    Estimate estimate = samples_named(samples, row.variant, row.point, metric);
+    Estimate estimate = samples_named(samples, row, metric);
     if (estimate.count != runs->len || isnan(estimate.low)) {
         estimate = runs_estimate(metric, runs, false, NULL, samples->confidence);
         pooled_times_estimate(pool, fmin(level_in(samples, row, metric, runs), 1), samples->confidence, &estimate);

@@ -156,14 +156,14 @@ static const Ini *remember(const Samples *samples, const char *request, Ini *ans
     return answer;
 }
 
-const Ini *settings_of(const Samples *samples, guint variant, guint point)
+const Ini *settings_of(const Samples *samples, RowId row)
 {
-    g_assert(variant < samples->variants->len && point < samples->points->len);
-    guint64 row = (guint64)variant << 32 | point;
-    Ini *merged = g_hash_table_lookup(samples->settings->rows, &row);
+    g_assert(row.variant < samples->variants->len && row.point < samples->points->len);
+    guint64 key = (guint64)row.variant << 32 | row.point;
+    Ini *merged = g_hash_table_lookup(samples->settings->rows, &key);
     if (!merged) {
-        merged = merge(samples->settings, samples_variant(samples, variant), samples_point(samples, point));
-        g_hash_table_insert(samples->settings->rows, g_memdup2(&row, sizeof row), merged);
+        merged = merge(samples->settings, samples_variant(samples, row.variant), samples_point(samples, row.point));
+        g_hash_table_insert(samples->settings->rows, g_memdup2(&key, sizeof key), merged);
     }
     return merged;
 }
@@ -184,22 +184,22 @@ bool variant_ignores(const Samples *samples, guint variant, const char *section,
     return all && g_hash_table_contains(all->idle, path);
 }
 
-const Ini *settings_in_effect(const Samples *samples, guint variant, guint point)
+const Ini *settings_in_effect(const Samples *samples, RowId row)
 {
-    const VariantPhrases *all = variant_phrases(samples, variant);
+    const VariantPhrases *all = variant_phrases(samples, row.variant);
     if (!all || !g_hash_table_size(all->idle))
-        return settings_of(samples, variant, point);
+        return settings_of(samples, row);
 
-    g_autofree char *request = g_strdup_printf("in effect %u %u", variant, point);
+    g_autofree char *request = g_strdup_printf("in effect %u %u", row.variant, row.point);
     Ini *merged = g_hash_table_lookup(samples->settings->cache, request);
     if (merged)
         return merged;
 
-    merged = merge(samples->settings, samples_variant(samples, variant), samples_point(samples, point));
+    merged = merge(samples->settings, samples_variant(samples, row.variant), samples_point(samples, row.point));
     for (guint s = 0; s < merged->sections->len; s++) {
         const Section *section = merged->sections->pdata[s];
         for (guint i = section->entries->len; i-- > 0;)
-            if (variant_ignores(samples, variant, section->title, g_array_index(section->entries, Entry, i).key))
+            if (variant_ignores(samples, row.variant, section->title, g_array_index(section->entries, Entry, i).key))
                 g_array_remove_index(section->entries, i);
     }
     return remember(samples, request, merged);
@@ -223,8 +223,7 @@ bool samples_have_precision(const Samples *samples)
 bool samples_have_sockets(const Samples *samples)
 {
     FOR_ROWS (row, samples)
-        if (g_strcmp0(settings_value(settings_of(samples, row.variant, row.point), "scenario", "run-on"), "sockets") ==
-            0)
+        if (g_strcmp0(settings_value(settings_of(samples, row), "scenario", "run-on"), "sockets") == 0)
             return true;
 
     return false;

@@ -9,7 +9,7 @@
 #include "scenario/titles.h"
 
 /* The settings with which a variant ran at a sweep point.  Both are indices of the Samples. */
-const Ini *settings_of(const Samples *samples, guint variant, guint point);
+const Ini *settings_of(const Samples *samples, RowId row);
 
 /* All sections and keys that these variants (guint; NULL: all) have at any sweep point.  An entry has the value NULL
  * unless all of them set it to the same value. */

@@ -102,7 +102,7 @@ GPtrArray *supplied_lines_of_plan(const Plan *plan)
 
 static void add_stored_point(Groups *points, const Samples *samples, guint variant, guint point)
 {
-    const GPtrArray *sections = settings_of(samples, variant, point)->sections;
+    const GPtrArray *sections = settings_of(samples, (RowId){ variant, point })->sections;
     g_autofree char *label = sweep_phrase(samples, point);
     for (guint s = 0; s < sections->len; s++) {
         const Section *section = sections->pdata[s];

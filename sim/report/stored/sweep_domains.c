@@ -54,7 +54,7 @@ static Nouns nouns_of(const Samples *samples, const SweepKey *key)
 
     nouns.of_value = g_new0(const char *, key->count);
     FOR_ROWS (row, samples) {
-        const char *noun = domains_drawn_noun(settings_of(samples, row.variant, row.point), title, dot + 1);
+        const char *noun = domains_drawn_noun(settings_of(samples, row), title, dot + 1);
         if (!noun)
             continue;
 

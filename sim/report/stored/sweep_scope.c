@@ -42,15 +42,15 @@ static bool have_equal_values(const Sample *a, const Sample *b, guint count)
     return true;
 }
 
-static bool have_equal_runs(const Samples *samples, guint variant, guint point, guint other)
+static bool have_equal_runs(const Samples *samples, RowId row, guint other)
 {
-    for (guint m = 0; point != other && m < samples->metrics->len; m++) {
+    for (guint m = 0; row.point != other && m < samples->metrics->len; m++) {
         if (metric_is_of_effort(samples_metric(samples, m)))
             continue;
 
         guint count, other_count;
-        const Sample *runs = samples_of(samples, variant, point, m, &count);
-        const Sample *other_runs = samples_of(samples, variant, other, m, &other_count);
+        const Sample *runs = samples_of(samples, row, m, &count);
+        const Sample *other_runs = samples_of(samples, (RowId){ row.variant, other }, m, &other_count);
         if (count != other_count || !have_equal_values(runs, other_runs, count))
             return false;
     }
@@ -117,12 +117,12 @@ static guint mark_ignoring_rows(RowScope *rows, const Samples *samples, guint va
     for (guint p = 0; p < points; p++) {
         first[p] = first_alike(seen, samples, p, bit_of(key));
         alike[first[p]]++;
-        differs[first[p]] = differs[first[p]] || !have_equal_runs(samples, variant, p, first[p]);
+        differs[first[p]] = differs[first[p]] || !have_equal_runs(samples, (RowId){ variant, p }, first[p]);
     }
 
     guint count = 0;
     for (guint p = 0; p < points; p++) {
-        Presence presence = presence_of_any(settings_of(samples, variant, p), sweep_key(samples, key));
+        Presence presence = presence_of_any(settings_of(samples, (RowId){ variant, p }), sweep_key(samples, key));
         bool has_no_effect = presence == KEY_IS_CONDITIONAL && alike[first[p]] > 1;
         if (!differs[first[p]] && (presence == KEY_IS_ABSENT || has_no_effect)) {
             rows[p].ignored |= bit_of(key);
@@ -138,7 +138,7 @@ static void find_originals(RowScope *rows, const Samples *samples, guint variant
     for (guint i = 0; i < samples->points->len; i++) {
         guint point = samples->order[i];
         guint first = rows[point].ignored ? first_alike(seen, samples, point, rows[point].ignored) : point;
-        rows[point].original = have_equal_runs(samples, variant, point, first) ? first : point;
+        rows[point].original = have_equal_runs(samples, (RowId){ variant, point }, first) ? first : point;
     }
 }
 
@@ -160,28 +160,28 @@ static RowScope *scopes_read(const Samples *samples)
     return rows;
 }
 
-static const RowScope *scope_of(const Samples *samples, guint variant, guint point)
+static const RowScope *scope_of(const Samples *samples, RowId row)
 {
-    g_assert(variant < samples->variants->len && point < samples->points->len);
+    g_assert(row.variant < samples->variants->len && row.point < samples->points->len);
     if (!samples->scopes)
         ((Samples *)samples)->scopes = scopes_read(samples);
-    return &samples->scopes[row_index(samples, (RowId){ variant, point })];
+    return &samples->scopes[row_index(samples, row)];
 }
 
-bool sweep_concerns_row(const Samples *samples, guint variant, guint point, guint key)
+bool sweep_concerns_row(const Samples *samples, RowId row, guint key)
 {
-    return !(scope_of(samples, variant, point)->ignored & bit_of(key));
+    return !(scope_of(samples, row)->ignored & bit_of(key));
 }
 
 bool sweep_concerns_variant(const Samples *samples, guint variant, guint key)
 {
     for (guint p = 0; p < samples->points->len; p++)
-        if (sweep_concerns_row(samples, variant, p, key))
+        if (sweep_concerns_row(samples, (RowId){ variant, p }, key))
             return true;
     return false;
 }
 
-guint sweep_original(const Samples *samples, guint variant, guint point)
+guint sweep_original(const Samples *samples, RowId row)
 {
-    return scope_of(samples, variant, point)->original;
+    return scope_of(samples, row)->original;
 }

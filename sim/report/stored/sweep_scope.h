@@ -6,14 +6,14 @@
 #pragma once
 #include "report/stored/sweep.h"
 
-bool sweep_concerns_row(const Samples *samples, guint variant, guint point, guint key);
+bool sweep_concerns_row(const Samples *samples, RowId row, guint key);
 
 /* True if the key concerns the variant at some sweep point. */
 bool sweep_concerns_variant(const Samples *samples, guint variant, guint key);
 
 /* Returns the first sweep point at which the variant has the same runs, because it ignores the keys that differ.  That
  * is `point` itself unless the row repeats another. */
-guint sweep_original(const Samples *samples, guint variant, guint point);
+guint sweep_original(const Samples *samples, RowId row);
 
 /* Returns the key whose values are the cases; NULL if the results have none. */
 const SweepKey *sweep_cases(const Samples *samples);

@@ -42,7 +42,7 @@ const char *times_ratio(const char *metric)
 
 SimTime row_deadline(const Samples *samples, RowId row)
 {
-    const char *text = settings_value(settings_of(samples, row.variant, row.point), "scenario", "deadline");
+    const char *text = settings_value(settings_of(samples, row), "scenario", "deadline");
     SimTime deadline;
     return text && parse_duration(text, &deadline, NULL) ? deadline : SIM_NEVER;
 }
@@ -88,7 +88,7 @@ static void add_own_percentiles(Histograms *histograms, const Samples *samples, 
 
     FOR_ROWS (row, samples) {
         guint count;
-        const Sample *runs = samples_of(samples, row.variant, row.point, metric, &count);
+        const Sample *runs = samples_of(samples, row, metric, &count);
         for (guint i = 0; i < count; i++) {
             RunTimes *times = histograms_find(histograms, histogram, row_index(samples, row), runs[i].replication);
             if (times)
@@ -341,7 +341,7 @@ void times_add_metric(Samples *samples, const char *name)
         const RowTimes *times = times_of_row(samples, row, percentile);
         g_autoptr(GArray) runs =
             isnan(level) ? times_within(times, time_metric_limit(name)) : percentiles_of_runs(times, level);
-        samples_add_values(samples, row.variant, row.point, name, runs);
+        samples_add_values(samples, row, name, runs);
     }
 }
 

@@ -33,12 +33,12 @@ bool results_predate(const Samples *samples, const char *release)
     return version && strverscmp(version, release) < 0;
 }
 
-static Lack lack_of(const Samples *samples, guint variant, guint point, const char *metric)
+static Lack lack_of(const Samples *samples, RowId row, const char *metric)
 {
     g_autofree char *base = measure_base(metric);
-    const Ini *settings = settings_of(samples, variant, point);
+    const Ini *settings = settings_of(samples, row);
     bool declares_needs = metric_text(measure_find(base), METRIC_NEEDS) != NULL;
-    if (!declares_needs && model_is_unused(samples, variant, point, metric))
+    if (!declares_needs && model_is_unused(samples, row, metric))
         return LACKS_SECTION;
     if (is_of_other_protocols(settings, base))
         return LACKS_PROTOCOL;
@@ -77,16 +77,16 @@ static char *lack_text(Lack lack, const char *metric)
     return g_strdup_printf("'banyan explain %s' says what it measures", base);
 }
 
-char *unmeasured_reason(const Samples *samples, guint variant, guint point, const char *metric)
+char *unmeasured_reason(const Samples *samples, RowId row, const char *metric)
 {
-    return lack_text(lack_of(samples, variant, point, metric), metric);
+    return lack_text(lack_of(samples, row, metric), metric);
 }
 
 char *unmeasured_message(const Samples *samples, const char *metric)
 {
     Lack least = LACKS_SECTION;
     FOR_ROWS (row, samples) {
-        Lack lack = least < LACKS_RELEASE ? lack_of(samples, row.variant, row.point, metric) : least;
+        Lack lack = least < LACKS_RELEASE ? lack_of(samples, row, metric) : least;
         least = MAX(least, lack);
     }
 

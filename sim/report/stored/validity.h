@@ -20,14 +20,14 @@ typedef struct Validity {
 } Validity;
 
 /* The validity of a variant at a sweep point; it belongs to `samples`. */
-const Validity *validity_of(const Samples *samples, guint variant, guint point);
+const Validity *validity_of(const Samples *samples, RowId row);
 
 /* True if the protocol recovers what an outage costs, and the runs have needed that several times. */
-bool validity_shows_recovery(const Samples *samples, guint variant, guint point);
+bool validity_shows_recovery(const Samples *samples, RowId row);
 
 /* A rare run can be many times as slow as the others, by a factor that they do not show.  So the interval of a time
  * cannot allow for it.  Returns the replications that an upper limit on a time then needs; 0 if the runs are enough. */
-double validity_runs_for_time(const Samples *samples, guint variant, guint point, const char *metric, double limit);
+double validity_runs_for_time(const Samples *samples, RowId row, const char *metric, double limit);
 
 /* True if the runs have sampled too few random crashes to show their cost. */
-bool validity_lacks_crashes(const Samples *samples, guint variant, guint point);
+bool validity_lacks_crashes(const Samples *samples, RowId row);

@@ -11,7 +11,7 @@ static double harm_of(const Samples *samples, const char *metric, const char *pa
 
     double harm = -INFINITY;
     FOR_ROWS (row, samples)
-        harm = fmax(harm, sign * samples_value(samples, row.variant, row.point, name));
+        harm = fmax(harm, sign * samples_value(samples, row, name));
     return harm;
 }
 

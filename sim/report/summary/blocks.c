@@ -75,7 +75,7 @@ static void add_row(Table *table, const Summary *summary, const GPtrArray *colum
     for (guint k = 0; k < samples->keys->len; k++)
         table_add(table, summary_key_text(summary, index, k));
     if (samples->variants->len > 1) {
-        g_autofree char *name = layout_variant(samples_label(samples, row->variant), row->variant);
+        g_autofree char *name = layout_variant(samples_label(samples, row->id.variant), row->id.variant);
         table_take(table, g_strconcat(name, *row_marks ? NO_BREAK : "", row_marks, NULL));
         row_marks = "";
     }

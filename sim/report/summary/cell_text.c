@@ -34,7 +34,7 @@ typedef struct {
 static void extent_include(Extent *extent, const Samples *samples, const char *metric)
 {
     FOR_ROWS (row, samples) {
-        double size = fabs(cell_judge(samples, row.variant, row.point, metric).estimate.value);
+        double size = fabs(cell_judge(samples, row, metric).estimate.value);
         if (size == 0 || !isfinite(size))
             continue;
 
@@ -124,11 +124,11 @@ void table_explain_symbols(Table *table, guint marks)
     }
 }
 
-CellText cell_text(const Samples *samples, guint variant, guint point, const char *metric, Scale scale)
+CellText cell_text(const Samples *samples, RowId row, const char *metric, Scale scale)
 {
-    JudgedCell cell = cell_as_shown(samples, variant, point, metric);
+    JudgedCell cell = cell_as_shown(samples, row, metric);
     if (cell.marks & 1U << MARK_NO_VALUE)
-        return value_missing(cell_why_empty(samples, variant, point, metric));
+        return value_missing(cell_why_empty(samples, row, metric));
 
     return value_cell(&cell.estimate, scale, summary_symbols(cell.marks & MARKS_STARRED));
 }

@@ -12,7 +12,7 @@ char *cell_heading(const Samples *samples, const char *metric, Scale scale);
 
 /* The value with its interval and its own marks, or the reason why there is none.  The marks of the row
  * (marks_of_row()) are left out. */
-CellText cell_text(const Samples *samples, guint variant, guint point, const char *metric, Scale scale);
+CellText cell_text(const Samples *samples, RowId row, const char *metric, Scale scale);
 
 /* Adds a note for each of these marks that has a symbol. */
 void table_explain_symbols(Table *table, guint marks);

@@ -16,10 +16,10 @@ static bool has_only_ties(const DifferenceTable *content, const ComparedQuantity
 /* A value with a mark or with `>` needs the note below a table. */
 static bool has_one_value(const Samples *samples, const ComparedQuantity *quantity)
 {
-    g_auto(CellText) first = cell_text(samples, 0, 0, quantity->metric, quantity->scale);
+    g_auto(CellText) first = cell_text(samples, (RowId){ 0, 0 }, quantity->metric, quantity->scale);
     FOR_ROWS (row, samples) {
-        g_auto(CellText) cell = cell_text(samples, row.variant, row.point, quantity->metric, quantity->scale);
-        bool is_lower_bound = cell_judge(samples, row.variant, row.point, quantity->metric).estimate.cut;
+        g_auto(CellText) cell = cell_text(samples, row, quantity->metric, quantity->scale);
+        bool is_lower_bound = cell_judge(samples, row, quantity->metric).estimate.cut;
         if (cell.is_empty || *cell.mark || is_lower_bound || !g_str_equal(cell.value, first.value))
             return false;
     }
@@ -38,14 +38,14 @@ static char *widest_interval(const Samples *samples, const ComparedQuantity *qua
     RowId widest = { 0 };
     double width = 0;
     FOR_ROWS (row, samples) {
-        JudgedCell judged = cell_judge(samples, row.variant, row.point, quantity->metric);
+        JudgedCell judged = cell_judge(samples, row, quantity->metric);
         if (cell_has_equal_runs(&judged) && judged.estimate.high - judged.estimate.low > width) {
             widest = row;
             width = judged.estimate.high - judged.estimate.low;
         }
     }
 
-    JudgedCell judged = cell_judge(samples, widest.variant, widest.point, quantity->metric);
+    JudgedCell judged = cell_judge(samples, widest, quantity->metric);
     g_auto(CellText) cell = value_cell(&judged.estimate, quantity->scale, "");
     return width > 0 && cell.interval ? value_with_unit(cell.interval, quantity->scale) : NULL;
 }
@@ -63,7 +63,7 @@ static const char *all_rows_words(const Samples *samples)
 
 char *differences_equal_words(const Samples *samples, const ComparedQuantity *quantity)
 {
-    g_auto(CellText) cell = cell_text(samples, 0, 0, quantity->metric, quantity->scale);
+    g_auto(CellText) cell = cell_text(samples, (RowId){ 0, 0 }, quantity->metric, quantity->scale);
     g_autofree char *name = column_heading(samples, quantity->metric);
     g_autofree char *value = value_with_unit(cell.value, quantity->scale);
     GString *words = g_string_new("");

@@ -10,7 +10,7 @@
 
 static bool has_star(const Samples *samples, RowId row, const char *metric)
 {
-    return cell_judge(samples, row.variant, row.point, metric).marks & MARKS_STARRED;
+    return cell_judge(samples, row, metric).marks & MARKS_STARRED;
 }
 
 /* A latency keeps its table if that explains why the values of `run` do not decide. */
@@ -63,9 +63,8 @@ static void add_shares(Table *table, const InTime *in_time, RowId row)
 {
     const Samples *samples = in_time->samples;
     Scale percent = measure_scale(in_time->ratio, 0);
-    g_auto(CellText) ratio = cell_text(samples, row.variant, row.point, in_time->ratio, percent);
-    g_autofree char *marks =
-        g_strconcat(ratio.mark, summary_symbols(marks_of_row(samples, row.variant, row.point)), NULL);
+    g_auto(CellText) ratio = cell_text(samples, row, in_time->ratio, percent);
+    g_autofree char *marks = g_strconcat(ratio.mark, summary_symbols(marks_of_row(samples, row)), NULL);
 
     if (ratio.is_empty || !in_time->limits->len) {
         table_add_marked(table, ratio.value, marks);
@@ -74,7 +73,7 @@ static void add_shares(Table *table, const InTime *in_time, RowId row)
         return;
     }
 
-    bool is_lower_bound = cell_judge(samples, row.variant, row.point, in_time->ratio).estimate.cut;
+    bool is_lower_bound = cell_judge(samples, row, in_time->ratio).estimate.cut;
     for (guint i = 0; i < in_time->limits->len; i++) {
         double share = in_time_share(in_time, row, g_array_index(in_time->limits, SimTime, i));
         if (isnan(share)) {

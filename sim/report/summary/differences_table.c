@@ -21,8 +21,7 @@ typedef struct {
 
 bool differences_key_concerns(const Samples *samples, RowPair rows, guint key)
 {
-    return sweep_concerns_row(samples, rows.other.variant, rows.other.point, key) ||
-           sweep_concerns_row(samples, rows.base.variant, rows.base.point, key);
+    return sweep_concerns_row(samples, rows.other, key) || sweep_concerns_row(samples, rows.base, key);
 }
 
 int differences_order(const Samples *samples, RowPair one, RowPair other)
@@ -158,20 +157,19 @@ void differences_add_point(Table *table, const DifferenceTable *content, RowPair
 static void add_value(Table *table, const Samples *samples, const ComparedQuantity *quantity, RowId row)
 {
     if (quantity->shows_counts) {
-        g_autofree char *counts = work_counts(samples, row.variant, row.point, quantity->metric);
+        g_autofree char *counts = work_counts(samples, row, quantity->metric);
         table_add(table, counts ? counts : WORK_NO_RATIO);
         return;
     }
 
-    g_auto(CellText) cell = cell_text(samples, row.variant, row.point, quantity->metric, quantity->scale);
-    g_autofree char *marks =
-        g_strconcat(cell.mark, summary_symbols(marks_of_row(samples, row.variant, row.point)), NULL);
+    g_auto(CellText) cell = cell_text(samples, row, quantity->metric, quantity->scale);
+    g_autofree char *marks = g_strconcat(cell.mark, summary_symbols(marks_of_row(samples, row)), NULL);
     table_add_marked(table, cell.value, marks);
 }
 
 static double shown_value(const Samples *samples, RowId row, const char *metric)
 {
-    return cell_judge(samples, row.variant, row.point, metric).estimate.value;
+    return cell_judge(samples, row, metric).estimate.value;
 }
 
 CellText differences_cell(const Samples *samples, const Finding *finding, Scale scale)

@@ -184,7 +184,7 @@ static char *verdict_value(const Sentence *sentence, guint goal, const RowVerdic
     if (verdict->lacks_receivers)
         return g_strdup("no receiver is left");
 
-    guint marks = cell_beside_goal(sentence->samples, verdict->row.variant, verdict->row.point, verdict->metric).marks;
+    guint marks = cell_beside_goal(sentence->samples, verdict->row, verdict->metric).marks;
     g_autofree char *number = goal_value_text(expect, value, marks, sentence->scales[goal]);
     return isnan(value) ? g_steal_pointer(&number) : value_with_unit(number, sentence->scales[goal]);
 }

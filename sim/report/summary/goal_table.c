@@ -57,7 +57,7 @@ static guint caveats_of_cases(const Samples *samples, const Expect *goal, const 
     guint marks = 0;
     for (guint point = 0; cell->cases > 1 && !cell->missed_cases && point < samples->points->len; point++) {
         RowId row = { cell->worst.row.variant, point };
-        marks |= marks_of_row(samples, row.variant, row.point) & MARKS_OVERLOAD;
+        marks |= marks_of_row(samples, row) & MARKS_OVERLOAD;
         if (goal_omits_publications(goal, samples, row))
             marks |= 1U << MARK_ABSENCE;
     }
@@ -74,9 +74,8 @@ static guint add_value(Table *table, const Samples *samples, const Expect *goal,
         return 0;
     }
 
-    guint marks =
-        cell_beside_goal(samples, row.variant, row.point, worst->metric).marks & (MARKS_STARRED | MARKS_LOWER_BOUND);
-    marks |= marks_of_row(samples, row.variant, row.point) & MARKS_OVERLOAD;
+    guint marks = cell_beside_goal(samples, row, worst->metric).marks & (MARKS_STARRED | MARKS_LOWER_BOUND);
+    marks |= marks_of_row(samples, row) & MARKS_OVERLOAD;
     marks |= caveats_of_cases(samples, goal, cell);
 
     g_autofree char *number =

@@ -68,8 +68,8 @@ static void explain_equal_trials(Table *table, const Summary *summary, guint met
     const Estimate *widest = NULL;
     for (guint i = 0; i < summary->rows->len; i++) {
         const SummaryRow *row = summary_row(summary, i);
-        JudgedCell shown = cell_judge(samples, row->variant, row->point, name);
-        const CellEstimates *cell = samples_cell(samples, row->variant, row->point, metric);
+        JudgedCell shown = cell_judge(samples, row->id, name);
+        const CellEstimates *cell = samples_cell(samples, row->id, metric);
         bool shows_interval = shown.estimate.low < shown.estimate.high;
         if (!cell_has_equal_runs(&shown) || shows_interval || shown.estimate.cut ||
             cell->trials != (double)cell->mean.count)
@@ -128,7 +128,7 @@ static Table *list_new(const Summary *summary, ListLayout layout)
 
     const char *alone = layout.has_intervals ? "mean" : "value";
     for (guint i = 0; i < layout.variants; i++) {
-        guint variant = summary_row(summary, i)->variant;
+        guint variant = summary_row(summary, i)->id.variant;
         g_autofree char *label = layout_variant(samples_label(summary->samples, variant), variant);
         table_column(table, 'r', layout.variants > 1 ? label : alone, "");
         if (layout.has_intervals)
@@ -178,9 +178,8 @@ static bool is_constant(const Samples *samples, guint metric)
         return false;
 
     FOR_ROWS (row, samples) {
-        Estimate runs = samples_mean(samples, row.variant, row.point, metric);
-        if (runs.least != runs.most ||
-            cell_judge(samples, row.variant, row.point, samples_metric(samples, metric)).marks)
+        Estimate runs = samples_mean(samples, row, metric);
+        if (runs.least != runs.most || cell_judge(samples, row, samples_metric(samples, metric)).marks)
             return false;
     }
     return true;

@@ -16,7 +16,7 @@ enum { MAX_SECTIONS = 24 }; /* of one variant at one sweep point */
 
 static const Scale COUNTS = { .factor = 1, .unit = "", .whole = true };
 
-typedef GPtrArray *SectionsOf(const Samples *samples, guint variant, guint point);
+typedef GPtrArray *SectionsOf(const Samples *samples, RowId row);
 
 /* A table under construction. */
 typedef struct {
@@ -46,7 +46,7 @@ static void divide_rows(Draft *draft, SectionsOf *sections_of, const char *headi
     table->rows = g_array_new(FALSE, FALSE, sizeof(SummaryRow));
     for (guint i = 0; i < draft->view.rows->len; i++) {
         SummaryRow row = *summary_row(&draft->view, i);
-        g_autoptr(GPtrArray) sections = sections_of(draft->view.samples, row.variant, row.point);
+        g_autoptr(GPtrArray) sections = sections_of(draft->view.samples, row.id);
         omits |= sections->len > MAX_SECTIONS;
         for (guint s = 0; s < CLAMP(sections->len, 1, MAX_SECTIONS); s++) {
             row.section = sections->len ? sections->pdata[s] : NULL;
@@ -64,7 +64,7 @@ static guint most_sections(const Summary *summary, SectionsOf *sections_of)
     guint most = 0;
     for (guint i = 0; i < summary->rows->len; i++) {
         const SummaryRow *row = summary_row(summary, i);
-        g_autoptr(GPtrArray) sections = sections_of(summary->samples, row->variant, row->point);
+        g_autoptr(GPtrArray) sections = sections_of(summary->samples, row->id);
         most = MAX(most, sections->len);
     }
     return most;
@@ -99,7 +99,7 @@ static void draft_end(const Draft *draft, Summary *summary)
 
 static double count_in(const Samples *samples, const SummaryRow *row, const char *metric)
 {
-    return account_count(samples, row->variant, row->point, metric, row->section);
+    return account_count(samples, row->id, metric, row->section);
 }
 
 /* A sender that plans nothing has no row, so the others need their names even if only one remains. */
@@ -129,8 +129,8 @@ static void add_plan(const Draft *draft)
             continue;
         }
 
-        double planned = work_planned(samples, row->variant, row->point, row->section);
-        const char *item = account_item(samples, row->variant, row->point, row->section);
+        double planned = work_planned(samples, row->id, row->section);
+        const char *item = account_item(samples, row->id, row->section);
         g_autofree char *count = value_text(planned, COUNTS);
         g_autofree char *text = g_strdup_printf("%s %s%s", count, item, planned == 1 ? "" : "s");
         column_add_cell(column, common ? count : text);
@@ -163,7 +163,7 @@ static void add_active_time(const Draft *draft)
 
     for (guint i = 0; i < draft->view.rows->len; i++) {
         const SummaryRow *row = summary_row(&draft->view, i);
-        double time = work_active_time(draft->view.samples, row->variant, row->point, row->section);
+        double time = work_active_time(draft->view.samples, row->id, row->section);
         g_autofree char *text = value_text(time, seconds);
         if (isnan(time))
             column_add_empty_cell(column, "");
@@ -194,7 +194,7 @@ static bool sweep_changes_nothing(const Draft *draft)
     for (guint i = 0; i < draft->view.rows->len; i++) {
         const SummaryRow *row = summary_row(&draft->view, i);
         guint first = 0;
-        while (summary_row(&draft->view, first)->variant != row->variant ||
+        while (summary_row(&draft->view, first)->id.variant != row->id.variant ||
                summary_row(&draft->view, first)->section != row->section)
             first++;
 
@@ -406,7 +406,7 @@ void messaging_add_leftovers(Summary *summary, GHashTable *shown)
     const char *surplus = NULL;
     for (guint i = 0; !surplus && i < summary->rows->len; i++) {
         const SummaryRow *row = summary_row(summary, i);
-        surplus = messaging_surplus_drops(summary->samples, row->variant, row->point);
+        surplus = messaging_surplus_drops(summary->samples, row->id);
     }
     if (surplus)
         notices_add(draft.table->footnotes, NOTICE_FOOTNOTE, "%s", surplus);
@@ -418,9 +418,10 @@ void messaging_add_leftovers(Summary *summary, GHashTable *shown)
 /* Returns the senders of the first row; an empty array unless all rows have the same. */
 static GPtrArray *common_senders(const Samples *samples)
 {
-    GPtrArray *first = account_senders(samples, 0, 0);
+    GPtrArray *first = account_senders(samples, (RowId){ 0, 0 });
     for (guint i = 1; first->len && i < row_count(samples); i++) {
-        g_autoptr(GPtrArray) other = account_senders(samples, i / samples->points->len, i % samples->points->len);
+        g_autoptr(GPtrArray) other =
+            account_senders(samples, (RowId){ i / samples->points->len, i % samples->points->len });
         if (other->len != first->len || memcmp(other->pdata, first->pdata, first->len * sizeof(gpointer)) != 0)
             g_ptr_array_set_size(first, 0);
     }

@@ -34,4 +34,4 @@ void messaging_explain_reading(const Samples *samples, GPtrArray *footnotes); /*
 void messaging_advise(const Samples *samples, GPtrArray *footnotes);
 
 /* Returns a note on why a row has more drops than its subscribers have missed; NULL if it does not. */
-const char *messaging_surplus_drops(const Samples *samples, guint variant, guint point);
+const char *messaging_surplus_drops(const Samples *samples, RowId row);

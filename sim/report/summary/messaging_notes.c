@@ -21,10 +21,10 @@ static bool occurs_by_default(const Samples *samples, const char *metric, const 
                               const char *usual)
 {
     FOR_ROWS (row, samples) {
-        if (!measure_is_built_in(metric) || !(samples_value(samples, row.variant, row.point, metric) > 0))
+        if (!measure_is_built_in(metric) || !(samples_value(samples, row, metric) > 0))
             continue;
 
-        g_autoptr(GPtrArray) sections = settings_sections(settings_of(samples, row.variant, row.point), kind);
+        g_autoptr(GPtrArray) sections = settings_sections(settings_of(samples, row), kind);
         for (guint s = 0; s < sections->len; s++)
             if (has_default(sections->pdata[s], key, usual))
                 return true;
@@ -52,9 +52,8 @@ static bool may_have_several_receivers(const Samples *samples)
 {
     const double rounding = 1e-6;
     FOR_ROWS (row, samples) {
-        double wanted = samples_value(samples, row.variant, row.point, "producer_planned") -
-                        samples_value(samples, row.variant, row.point, ACCOUNT_UNWANTED);
-        if (samples_value(samples, row.variant, row.point, ACCOUNT_PLANNED) > wanted + rounding)
+        double wanted = samples_value(samples, row, "producer_planned") - samples_value(samples, row, ACCOUNT_UNWANTED);
+        if (samples_value(samples, row, ACCOUNT_PLANNED) > wanted + rounding)
             return true;
     }
     return false;
@@ -75,8 +74,7 @@ static bool is_held_up(const Samples *samples)
         return false;
 
     FOR_ROWS (row, samples)
-        if (samples_value(samples, row.variant, row.point, WORK_TIME_FROM_DUE) >
-            margin * samples_value(samples, row.variant, row.point, WORK_TIME))
+        if (samples_value(samples, row, WORK_TIME_FROM_DUE) > margin * samples_value(samples, row, WORK_TIME))
             return true;
     return false;
 }
@@ -148,23 +146,23 @@ void messaging_define_headline(const Samples *samples, GPtrArray *footnotes)
 /* ---- lost work ---- */
 
 /* Returns the copies that the publishing sockets of ZeroMQ have dropped because their peer was gone. */
-static double drops_of_publishers(const Samples *samples, guint variant, guint point)
+static double drops_of_publishers(const Samples *samples, RowId row)
 {
-    g_autoptr(GPtrArray) sections = settings_sections(settings_of(samples, variant, point), "zmq");
+    g_autoptr(GPtrArray) sections = settings_sections(settings_of(samples, row), "zmq");
     double drops = 0;
     for (guint i = 0; i < sections->len; i++) {
         const Section *section = sections->pdata[i];
         if (has_value(section, "type", "PUB") || has_value(section, "type", "XPUB"))
-            drops += account_count(samples, variant, point, "zmq_dropped_peer_gone", section->name);
+            drops += account_count(samples, row, "zmq_dropped_peer_gone", section->name);
     }
     return drops;
 }
 
-const char *messaging_surplus_drops(const Samples *samples, guint variant, guint point)
+const char *messaging_surplus_drops(const Samples *samples, RowId row)
 {
-    bool has_subscribers = samples_named(samples, variant, point, ACCOUNT_UNWANTED).count > 0;
-    double missed = samples_value(samples, variant, point, "work_not_received");
-    if (!has_subscribers || drops_of_publishers(samples, variant, point) <= missed)
+    bool has_subscribers = samples_named(samples, row, ACCOUNT_UNWANTED).count > 0;
+    double missed = samples_value(samples, row, "work_not_received");
+    if (!has_subscribers || drops_of_publishers(samples, row) <= missed)
         return NULL;
 
     return "A ZeroMQ publisher sends into a dead connection until it notices the break. These copies are dropped even "
@@ -176,7 +174,7 @@ typedef bool ClientTest(const Samples *samples, RowId row, const Section *client
 static bool some_client(const Samples *samples, ClientTest *passes)
 {
     FOR_ROWS (row, samples) {
-        g_autoptr(GPtrArray) clients = settings_sections(settings_of(samples, row.variant, row.point), "rpc-client");
+        g_autoptr(GPtrArray) clients = settings_sections(settings_of(samples, row), "rpc-client");
         for (guint i = 0; i < clients->len; i++)
             if (passes(samples, row, clients->pdata[i]))
                 return true;
@@ -187,9 +185,9 @@ static bool some_client(const Samples *samples, ClientTest *passes)
 /* True if calls of the client time out, but its count `repetitions` is 0. */
 static bool times_out_without(const Samples *samples, RowId row, const Section *client, const char *repetitions)
 {
-    return samples_value(samples, row.variant, row.point, "rpc_deadline_exceeded") > 0 &&
-           account_count(samples, row.variant, row.point, "rpc_deadline_exceeded", client->name) > 0 &&
-           account_count(samples, row.variant, row.point, repetitions, client->name) == 0;
+    return samples_value(samples, row, "rpc_deadline_exceeded") > 0 &&
+           account_count(samples, row, "rpc_deadline_exceeded", client->name) > 0 &&
+           account_count(samples, row, repetitions, client->name) == 0;
 }
 
 static bool retransmits_too_late(const Samples *samples, RowId row, const Section *client)
@@ -197,7 +195,7 @@ static bool retransmits_too_late(const Samples *samples, RowId row, const Sectio
     g_auto(GStrv) names = parse_list(written_value_or(client, "rpc", ""));
     for (char **name = names; *name; name++) {
         g_autofree char *title = g_strconcat("rpc ", *name, NULL);
-        const Section *server = settings_section(settings_of(samples, row.variant, row.point), title);
+        const Section *server = settings_section(settings_of(samples, row), title);
         if (!server || has_value(server, "transport", "stream") || has_value(server, "semantics", "maybe"))
             return false;
     }
@@ -218,8 +216,8 @@ static bool retries_only_errors(const Samples *samples, RowId row, const Section
 static bool hangs_without_timeout(const Samples *samples, RowId row, const Section *client)
 {
     return has_default(client, "deadline", "off") && has_default(client, "attempt-timeout", "off") &&
-           account_count(samples, row.variant, row.point, "rpc_unfinished", client->name) > 0 &&
-           account_count(samples, row.variant, row.point, WORK_COMPLETED, client->name) < CAVEAT_FULL_COVERAGE;
+           account_count(samples, row, "rpc_unfinished", client->name) > 0 &&
+           account_count(samples, row, WORK_COMPLETED, client->name) < CAVEAT_FULL_COVERAGE;
 }
 
 void messaging_advise(const Samples *samples, GPtrArray *footnotes)

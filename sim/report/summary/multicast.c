@@ -62,7 +62,7 @@ static void add_interruption(TableBuilder *builder)
     bool applies = samples_has_value(builder->samples, HEADLINE_INTERRUPTION);
     for (guint i = 0; !applies && i < builder->summary->rows->len; i++) {
         const SummaryRow *row = summary_row(builder->summary, i);
-        const char *reason = cell_why_empty(builder->samples, row->variant, row->point, HEADLINE_INTERRUPTION);
+        const char *reason = cell_why_empty(builder->samples, row->id, HEADLINE_INTERRUPTION);
         applies = g_str_equal(reason, CELL_UNDEFINED);
     }
 
@@ -118,8 +118,8 @@ static void add_main_table(TableBuilder *builder)
 static bool lacks_stayers(const Samples *samples)
 {
     FOR_ROWS (row, samples)
-        if (samples_named(samples, row.variant, row.point, "delivery_ratio").count &&
-            !samples_named(samples, row.variant, row.point, "delivery_ratio_stayed").count)
+        if (samples_named(samples, row, "delivery_ratio").count &&
+            !samples_named(samples, row, "delivery_ratio_stayed").count)
             return true;
     return false;
 }

@@ -27,7 +27,7 @@ guint summary_distinct_rows(const Samples *samples)
 {
     guint count = 0;
     FOR_ROWS (row, samples)
-        count += sweep_original(samples, row.variant, row.point) == row.point;
+        count += sweep_original(samples, row) == row.point;
     return count;
 }
 
@@ -36,12 +36,11 @@ static int by_concerning_keys(gconstpointer a, gconstpointer b, gpointer data)
 {
     const Samples *samples = data;
     const SummaryRow *x = a, *y = b;
-    if (sweep_case(samples, x->point) != sweep_case(samples, y->point))
-        return sweep_case(samples, x->point) < sweep_case(samples, y->point) ? -1 : 1;
+    if (sweep_case(samples, x->id.point) != sweep_case(samples, y->id.point))
+        return sweep_case(samples, x->id.point) < sweep_case(samples, y->id.point) ? -1 : 1;
 
     for (guint k = 0; k < samples->keys->len; k++) {
-        int order =
-            sweep_concerns_row(samples, y->variant, y->point, k) - sweep_concerns_row(samples, x->variant, x->point, k);
+        int order = sweep_concerns_row(samples, y->id, k) - sweep_concerns_row(samples, x->id, k);
         if (order)
             return order;
     }
@@ -54,9 +53,9 @@ GArray *summary_select_rows(const Samples *samples, guint limit)
     for (guint kept = limit; kept >= 2 && (!rows->len || rows->len > limit); kept--) {
         g_array_set_size(rows, 0);
         for (guint i = 0; i < row_count(samples); i++) {
-            SummaryRow row = { .variant = i % samples->variants->len, .point = i / samples->variants->len };
-            bool is_wanted = row.point == samples->order[0] || is_on_grid(samples, row.point, kept);
-            if (is_wanted && sweep_original(samples, row.variant, row.point) == row.point)
+            SummaryRow row = { .id = { i % samples->variants->len, i / samples->variants->len } };
+            bool is_wanted = row.id.point == samples->order[0] || is_on_grid(samples, row.id.point, kept);
+            if (is_wanted && sweep_original(samples, row.id) == row.id.point)
                 g_array_append_val(rows, row);
         }
     }
@@ -66,7 +65,7 @@ GArray *summary_select_rows(const Samples *samples, guint limit)
 
     for (guint i = 0; i < rows->len; i++) {
         SummaryRow *row = &g_array_index(rows, SummaryRow, i);
-        row->marks = marks_of_row(samples, row->variant, row->point);
+        row->marks = marks_of_row(samples, row->id);
     }
     return rows;
 }
@@ -74,8 +73,8 @@ GArray *summary_select_rows(const Samples *samples, guint limit)
 const char *summary_key_text(const Summary *summary, guint row, guint key)
 {
     const SummaryRow *of = summary_row(summary, row);
-    bool is_ignored = summary->merges_rows && !sweep_concerns_row(summary->samples, of->variant, of->point, key);
+    bool is_ignored = summary->merges_rows && !sweep_concerns_row(summary->samples, of->id, key);
     if (is_ignored)
         return SWEEP_ANY_VALUE;
-    return sweep_cell_text(summary->samples, of->point, key);
+    return sweep_cell_text(summary->samples, of->id.point, key);
 }

@@ -32,19 +32,19 @@ static void add_counts(JsonBuilder *json, const Samples *samples, guint variant,
     json_add(json, "counts: [");
     for (guint i = 0; i < counts->len; i++) {
         g_autofree char *label = measure_label(counts->pdata[i]);
-        json_add(json, "[%s, %f]", label, account_count(samples, variant, 0, counts->pdata[i], sender));
+        json_add(json, "[%s, %f]", label, account_count(samples, (RowId){ variant, 0 }, counts->pdata[i], sender));
     }
     json_add(json, "]");
 }
 
 static void add_totals(JsonBuilder *json, const Samples *samples, guint variant)
 {
-    g_autoptr(GPtrArray) senders = account_senders(samples, variant, 0);
+    g_autoptr(GPtrArray) senders = account_senders(samples, (RowId){ variant, 0 });
     g_autoptr(GPtrArray) states = account_states(samples);
     json_add(json, "senders: [");
     for (guint i = 0; i < senders->len; i++) {
         const char *sender = senders->pdata[i];
-        json_add(json, "{ name: %s, item: %s", sender, account_item(samples, variant, 0, sender));
+        json_add(json, "{ name: %s, item: %s", sender, account_item(samples, (RowId){ variant, 0 }, sender));
         add_counts(json, samples, variant, states, sender);
         json_add(json, "}");
     }

@@ -71,10 +71,9 @@ void page_add_definitions(const Page *page)
 
 static bool is_deterministic(const Samples *samples)
 {
-    for (guint v = 0; v < samples->variants->len; v++)
-        for (guint p = 0; p < samples->points->len; p++)
-            if (!row_is_deterministic(samples, v, p) || validity_of(samples, v, p)->exposure.has_random_set)
-                return false;
+    FOR_ROWS (row, samples)
+        if (!row_is_deterministic(samples, row) || validity_of(samples, row)->exposure.has_random_set)
+            return false;
     return true;
 }
 

@@ -50,8 +50,8 @@ static void fit_axis(MetricChart *chart, const GArray *variants, const bool *sho
     PlotAxis *axis = &chart->axis;
     Extent means = EXTENT_EMPTY, bands = EXTENT_EMPTY;
     for (guint i = 0, points = chart->samples->points->len; i < variants->len * points; i++) {
-        JudgedCell cell =
-            cell_as_shown(chart->samples, g_array_index(variants, guint, i / points), i % points, chart->metric);
+        JudgedCell cell = cell_as_shown(
+            chart->samples, (RowId){ g_array_index(variants, guint, i / points), i % points }, chart->metric);
         if (!shown[i % points] || !cell.estimate.count)
             continue;
 
@@ -73,8 +73,8 @@ static void fit_axis(MetricChart *chart, const GArray *variants, const bool *sho
 static void add_cell(JsonBuilder *json, const MetricChart *chart, RowId row, guint *marks)
 {
     Scale scale = chart->axis.scale;
-    JudgedCell cell = cell_as_shown(chart->samples, row.variant, row.point, chart->metric);
-    g_auto(CellText) text = cell_text(chart->samples, row.variant, row.point, chart->metric, scale);
+    JudgedCell cell = cell_as_shown(chart->samples, row, chart->metric);
+    g_auto(CellText) text = cell_text(chart->samples, row, chart->metric, scale);
     if (text.is_empty) {
         json_builder_add_null_value(json);
         return;
@@ -87,8 +87,7 @@ static void add_cell(JsonBuilder *json, const MetricChart *chart, RowId row, gui
         mean.low = fmax(mean.low, 0);
 
     g_autofree char *value = value_with_unit(text.value, scale);
-    g_autofree char *marked =
-        g_strconcat(value, cell_symbols(chart->samples, row.variant, row.point, &cell, marks), NULL);
+    g_autofree char *marked = g_strconcat(value, cell_symbols(chart->samples, row, &cell, marks), NULL);
     json_add(json, "[%f, %f, %f, %s]", mean.value, mean.low, mean.high, marked);
 }
 
@@ -104,14 +103,14 @@ static void add_cells(JsonBuilder *json, const MetricChart *chart, GPtrArray *fo
 
     json_add(json, "], missing: [");
     FOR_ROWS (row, samples) {
-        const char *missing = cell_as_shown(samples, row.variant, row.point, chart->metric).missing;
+        const char *missing = cell_as_shown(samples, row, chart->metric).missing;
         json_add(json, "%s", missing ? missing : "");
     }
 
     json_add(json, "], hollow: [");
     const char *why_hollow = NULL;
     FOR_ROWS (row, samples) {
-        PlotCell cell = { .variant = row.variant, .point = row.point, .set = "" };
+        PlotCell cell = { .row = row, .set = "" };
         const char *reason = view_why_partial(samples, &cell, chart->metric);
         json_add(json, "%d", reason != NULL);
         why_hollow = why_hollow ? why_hollow : reason;
@@ -149,7 +148,7 @@ static void add_runs(JsonBuilder *json, const Samples *samples, guint metric, Sc
     json_add(json, "runs: %d, dots: [", samples->replications);
     FOR_ROWS (row, samples) {
         guint count;
-        const Sample *list = samples_of(samples, row.variant, row.point, metric, &count);
+        const Sample *list = samples_of(samples, row, metric, &count);
         json_add(json, "[");
         for (guint i = 0; i < MIN(count, MOST_DOTS); i++)
             json_add(json, "%f", list[i].value * scale.factor);

@@ -146,7 +146,7 @@ static int place_of_run(const Page *page, gint64 run, guint variant, guint point
 {
     g_autoptr(sqlite3_stmt) row = query_new(page->samples, "SELECT replication FROM run WHERE id = ?", "i", run);
     guint count, replication;
-    const Sample *list = samples_of(page->samples, variant, point, g_array_index(page->chosen, guint, 0), &count);
+    const Sample *list = samples_of(page->samples, (RowId){ variant, point }, g_array_index(page->chosen, guint, 0), &count);
     if (!query_next(page->samples, row) || !query_index(row, 0, G_MAXINT32, &replication)) return -1;
     for (guint i = 0; i < count; i++)
         if (list[i].replication == replication) return (int)i;

@@ -56,7 +56,8 @@ static bool has_cell(const PlotSheet *sheet, const PlotCell *wanted)
 {
     for (guint i = 0; i < sheet->cells->len; i++) {
         const PlotCell *cell = &g_array_index(sheet->cells, PlotCell, i);
-        if (cell->variant == wanted->variant && cell->point == wanted->point && g_str_equal(cell->set, wanted->set))
+        if (cell->row.variant == wanted->row.variant && cell->row.point == wanted->row.point &&
+            g_str_equal(cell->set, wanted->set))
             return true;
     }
     return false;

@@ -26,7 +26,9 @@ static void busy_queues_need_a_larger_margin(void)
     };
     EACH_ROW (row, rows) {
         g_autoptr(Samples) samples = invent(row->results);
-        RunSet runs = { .setting = settings_of(samples, 0, 0), .count = 1, .sums_of = sums_of, .data = samples };
+        RunSet runs = {
+            .setting = settings_of(samples, (RowId){ 0, 0 }), .count = 1, .sums_of = sums_of, .data = samples
+        };
         g_assert_cmpint(timeouts_are_far(&runs), ==, row->are_far);
         g_assert_cmpint(servers_are_idle(&runs), ==, row->are_idle);
         g_assert_cmpint(queues_have_room(&runs), ==, row->have_room);

@@ -177,8 +177,8 @@ static void describe_marks(Samples *samples, GString *out)
     for (guint v = 0; v < samples->variants->len; v++)
         for (guint p = 0; p < samples->points->len; p++)
             for (guint m = 0; m < samples->metrics->len; m++) {
-                JudgedCell cell = cell_judge(samples, v, p, samples_metric(samples, m));
-                cell_symbols(samples, v, p, &cell, &marks);
+                JudgedCell cell = cell_judge(samples, (RowId){ v, p }, samples_metric(samples, m));
+                cell_symbols(samples, (RowId){ v, p }, &cell, &marks);
             }
 
     g_autoptr(GPtrArray) footnotes = notices_new();
@@ -253,8 +253,8 @@ static void describe_coverage(Samples *samples, GString *out)
 {
     const char *metric = samples_metric(samples, 0);
     g_autofree char *caveat = caveat_of(samples, metric) ? caveat_with_share(samples, metric) : g_strdup("");
-    g_string_printf(out, "%g|%s|%s", caveat_coverage(samples, 0, 0, metric), caveat_condition(samples, 0, 0, metric),
-                    caveat);
+    g_string_printf(out, "%g|%s|%s", caveat_coverage(samples, (RowId){ 0, 0 }, metric),
+                    caveat_condition(samples, (RowId){ 0, 0 }, metric), caveat);
 }
 
 #define CONSUMED "consumer_completed: 6; consumer_planned: 12;"

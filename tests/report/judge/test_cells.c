@@ -85,7 +85,7 @@ static void a_cell_has_its_marks(void)
     EACH_ROW (row, rows) {
         g_autoptr(Samples) samples = invent_last_row(row->results);
         g_autofree char *metric = g_strndup(row->results, strcspn(row->results, ":"));
-        JudgedCell cell = cell_judge(samples, 1, 1, metric);
+        JudgedCell cell = cell_judge(samples, (RowId){ 1, 1 }, metric);
         bool is_bound = row->marks & (MARK(CUT_OFF) | MARK(UNENDED) | MARK(ROUNDS_LEFT));
         g_assert_cmphex(cell.marks, ==, row->marks);
         g_assert_cmpint(cell.estimate.cut, ==, is_bound);
@@ -113,7 +113,7 @@ static void a_row_has_the_marks_of_most_runs(void)
     };
     EACH_ROW (row, rows) {
         g_autoptr(Samples) samples = invent_last_row(row->results);
-        g_assert_cmphex(marks_of_row(samples, 1, 1), ==, row->marks);
+        g_assert_cmphex(marks_of_row(samples, (RowId){ 1, 1 }), ==, row->marks);
     }
 }
 
@@ -154,7 +154,7 @@ static void an_empty_cell_has_a_reason(void)
     };
     EACH_ROW (row, rows) {
         g_autoptr(Samples) samples = invent_last_row(row->results);
-        g_assert_cmpstr(cell_why_empty(samples, 1, 1, row->metric), ==, row->reason);
+        g_assert_cmpstr(cell_why_empty(samples, (RowId){ 1, 1 }, row->metric), ==, row->reason);
     }
 }
 
@@ -246,7 +246,7 @@ static void runs_count_if_they_have_a_value(void)
 
 static void describe_interval(Samples *samples, GString *out)
 {
-    JudgedCell cell = cell_judge(samples, 0, 0, samples_metric(samples, 0));
+    JudgedCell cell = cell_judge(samples, (RowId){ 0, 0 }, samples_metric(samples, 0));
     g_string_printf(out, "%s%s%s", cell.estimate.low < cell.estimate.high ? "interval" : "number",
                     cell_has_equal_runs(&cell) ? ", equal" : "", cell.estimate.exact ? ", exact" : "");
 }

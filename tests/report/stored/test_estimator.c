@@ -71,7 +71,7 @@ static void a_constant_ratio_leaves_the_other_its_interval(void)
     g_autoptr(Samples) samples =
         invent("delivery_ratio: 90/90*4; publications: 9*4; row b; delivery_ratio: 80/90 81/90*2 82/90; "
                "publications: 9*4; [protocol]; kind = flood; [failure f]; kind = crash; count = 1");
-    Estimate own = samples_named(samples, 1, 0, "delivery_ratio");
+    Estimate own = samples_named(samples, (RowId){ 1, 0 }, "delivery_ratio");
     Estimate lead = row_pair_difference(samples, DIFFERENCE_REPORTED, first_minus_second, 0).paired.difference;
     Estimate lag = row_pair_difference(samples, DIFFERENCE_REPORTED, second_minus_first, 0).paired.difference;
 
@@ -123,9 +123,9 @@ static void costs_are_pooled(void)
     g_assert_cmpfloat_with_epsilon(reverse.value, -3, 1e-9);
     g_assert_cmpfloat_with_epsilon(of_means.value, 2.5, 1e-9);
 
-    g_assert_cmpfloat(samples_reported(samples, 1, 0, "bytes_per_byte").value, ==, 4);
-    g_assert_cmpfloat(samples_reported(samples, 2, 0, "bytes_per_byte").value, ==, 5);
-    g_assert_cmpfloat(samples_reported(samples, 1, 0, "hops_mean").value, ==, 3);
+    g_assert_cmpfloat(samples_reported(samples, (RowId){ 1, 0 }, "bytes_per_byte").value, ==, 4);
+    g_assert_cmpfloat(samples_reported(samples, (RowId){ 2, 0 }, "bytes_per_byte").value, ==, 5);
+    g_assert_cmpfloat(samples_reported(samples, (RowId){ 1, 0 }, "hops_mean").value, ==, 3);
 }
 
 static void shares_differ_by_at_most_one(void)
@@ -213,8 +213,8 @@ static void rare_failures_need_more_runs(void)
     };
     EACH_ROW (row, rows) {
         g_autoptr(Samples) samples = invent_last_row(row->results);
-        g_assert_cmpfloat(validity_of(samples, 1, 1)->runs_needed, ==, row->needed);
-        g_assert_cmpint(samples_named(samples, 1, 1, "delivery_ratio").few_runs, ==, row->needed > 0);
+        g_assert_cmpfloat(validity_of(samples, (RowId){ 1, 1 })->runs_needed, ==, row->needed);
+        g_assert_cmpint(samples_named(samples, (RowId){ 1, 1 }, "delivery_ratio").few_runs, ==, row->needed > 0);
     }
 }
 

@@ -12,7 +12,7 @@
 
 static void describe_settings(Samples *samples, GString *out)
 {
-    const Ini *settings = settings_of(samples, 0, 0);
+    const Ini *settings = settings_of(samples, (RowId){ 0, 0 });
     for (guint s = 0; s < settings->sections->len; s++) {
         const Section *section = settings->sections->pdata[s];
         for (guint i = 0; i < section->entries->len; i++)

@@ -129,7 +129,7 @@ static void describe_scope(Samples *samples, GString *out)
 {
     guint variant = samples->variants->len - 1;
     for (guint p = 0; p < samples->points->len; p++)
-        g_string_append_printf(out, "%u ", sweep_original(samples, variant, p));
+        g_string_append_printf(out, "%u ", sweep_original(samples, (RowId){ variant, p }));
     g_string_append(out, sweep_concerns_variant(samples, variant, 0) ? "concerned" : "ignored");
 }
 
