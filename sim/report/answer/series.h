@@ -3,7 +3,6 @@
  * keys make the series, each of which has a row for every value of the axis.  Without an axis, each row is a series. */
 #pragma once
 #include "report/document/document.h"
-#include "report/stored/row_pair.h"
 #include "report/stored/sweep.h"
 
 /* All texts may be "". */

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The baseline of a comparison: a variant, or a value of a swept key if there is only one variant. */
 #pragma once
-#include "report/stored/row_pair.h"
 #include "report/stored/sweep.h"
 
 typedef struct {

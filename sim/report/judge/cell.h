@@ -4,7 +4,7 @@
  * A row is a variant at a sweep point, and a cell is one of its metrics.  A mark is a condition that a footnote
  * explains.  Some have a symbol, and each symbol has one meaning; the footnotes of the others name their variants. */
 #pragma once
-#include "report/stored/row_pair.h"
+#include "report/stored/samples.h"
 
 #define CELL_UNFINISHED "unfinished" /* stands in place of a difference with MARK_NO_DIFFERENCE */
 

@@ -4,7 +4,7 @@
  * Runs count such misses in missed_by_departure, for the whole run only.  For a group, node set or phase, all other
  * misses of the run are assumed to lie within it. */
 #pragma once
-#include "report/stored/row_pair.h"
+#include "report/stored/samples.h"
 
 /* Returns the mean of the metric `share` in a row.  If it is a delivery ratio, leaves out the misses by departure. */
 double share_without_departures(const Samples *samples, RowId row, guint share);

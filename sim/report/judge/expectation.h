@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Checks the [expect] sections of a scenario against its results. */
 #pragma once
-#include "report/stored/row_pair.h"
+#include "report/stored/samples.h"
 #include "scenario/plan.h"
 
 /* The verdict in one row, with the mean, pooled ratio or difference that it is about. */

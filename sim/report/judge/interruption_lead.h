@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Tells whether the smaller of two interruptions is a real lead.  `winner` is the row that has it. */
 #pragma once
-#include "report/stored/row_pair.h"
+#include "report/stored/samples.h"
 
 /* True if the winner's value is still growing, and one of its streams ends sooner after the failure. */
 bool lead_has_shorter_stream(const Samples *samples, RowId winner, RowId rival);

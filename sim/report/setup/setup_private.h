@@ -8,7 +8,6 @@
 #include "report/setup/setup.h"
 #include "report/format/value.h"
 #include "report/stored/ignored_keys.h"
-#include "report/stored/row_pair.h"
 #include "report/stored/sweep.h"
 #include "scenario/differences.h"
 #include "scenario/effect/phrases.h"

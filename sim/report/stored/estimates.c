@@ -13,7 +13,6 @@
 #include "report/stored/interruption_interval.h"
 #include "report/stored/percentiles.h"
 #include "report/stored/row_facts.h"
-#include "report/stored/row_pair.h"
 #include "report/stored/validity.h"
 #include "report/stored/settings.h"
 #include "report/stored/times.h"

@@ -2,7 +2,6 @@
 /* Decides from several runs whether a period, such as their mean interruption, has not ended. */
 #pragma once
 #include "report/stored/lower_bound.h"
-#include "report/stored/row_pair.h"
 
 #define INTERRUPTION_LIMIT "interruption_limit_ms"
 #define INTERRUPTION_OPEN "interruption_open"

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Lets the confidence interval of the interruption allow for a costly failure that no run has had. */
 #pragma once
-#include "report/stored/row_pair.h"
+#include "report/stored/samples.h"
 
 /* The mean time between the publications of a row, in seconds; 0 if it is not known. */
 double row_publication_interval(const Samples *samples, RowId row);

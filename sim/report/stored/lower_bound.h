@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Tells whether a value is only a lower bound, and why.  Tables print such a value with `>`. */
 #pragma once
-#include "report/stored/row_pair.h"
+#include "report/stored/samples.h"
 
 /* If several reasons apply, the first counts. */
 typedef enum {

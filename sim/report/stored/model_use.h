@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Tells which communication models a row uses, for tables that compare several. */
 #pragma once
-#include "report/stored/row_pair.h"
 #include "report/stored/settings.h"
 
 /* Stands in place of a metric of a model or section that the row lacks. */

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Percentiles of the times of all runs together, and their differences.  Runs are a GArray of Sample. */
 #pragma once
-#include "report/stored/row_pair.h"
+#include "report/stored/samples.h"
 
 /* True for a percentile of a time that has a value in the row, if the results have its histograms. */
 bool percentile_is_pooled(const Samples *samples, RowId row, const char *metric);

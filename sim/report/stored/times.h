@@ -2,7 +2,7 @@
 /* The stored histograms of latencies and completion times.  All are read at the first call. */
 #pragma once
 #include "report/interval/pooled_times.h"
-#include "report/stored/row_pair.h"
+#include "report/stored/samples.h"
 
 /* The times behind a percentile in one row. */
 typedef struct {

@@ -3,7 +3,6 @@
 #include "report/stored/estimator.h"
 
 #include "report/invented.h"
-#include "report/stored/row_pair.h"
 #include "report/stored/validity.h"
 
 static const RowPair second_minus_first = { { 1, 0 }, { 0, 0 } }, first_minus_second = { { 0, 0 }, { 1, 0 } };
