@@ -35,11 +35,7 @@ static GPtrArray *read_cells(const Samples *samples)
     }
 
     g_autoptr(sqlite3_stmt) row = query_of_runs(samples, sql, NULL);
-    while (sql_next(row)) {
-        RowId id;
-        if (!samples_find_row(samples, query_text(row, 0), query_text(row, 1), &id))
-            continue;
-
+    for (RowId id; query_next_row(samples, row, 0, &id);) {
         KindTotal total = { table_clean(query_text(row, 2)), table_clean(query_text(row, 3)), query_number(row, 4),
                             query_number(row, 5) };
         g_array_append_val(cells->pdata[id.point * samples->variants->len + id.variant], total);

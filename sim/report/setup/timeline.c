@@ -157,11 +157,7 @@ static Timeline *timelines_read(const Samples *samples)
                                                  "SELECT id, variant, point FROM run WHERE " QUERY_RUNS
                                                  " ORDER BY id IN (SELECT run FROM publication) DESC, id",
                                                  NULL);
-    while (sql_next(runs)) {
-        RowId row;
-        if (!samples_find_row(samples, query_text(runs, 1), query_text(runs, 2), &row))
-            continue;
-
+    for (RowId row; query_next_row(samples, runs, 1, &row);) {
         Timeline *timeline = &timelines[row_index(samples, row)];
         reader.run = sqlite3_column_int64(runs, 0);
         if (timeline->runs++ == 0)

@@ -106,10 +106,8 @@ static Histograms *histograms_of(const Samples *samples)
     g_autoptr(Unpacker) unpacker = unpacker_of_histograms(samples->db);
     g_autoptr(sqlite3_stmt) run =
         query_of_runs(samples, "SELECT id, variant, point, replication FROM run WHERE " QUERY_RUNS, NULL);
-    while (sql_next(run)) {
-        RowId row;
-        bool is_known = samples_find_row(samples, query_text(run, 1), query_text(run, 2), &row);
-        const GArray *bins = is_known ? unpacker_rows(unpacker, sqlite3_column_int64(run, 0)) : NULL;
+    for (RowId row; query_next_row(samples, run, 1, &row);) {
+        const GArray *bins = unpacker_rows(unpacker, sqlite3_column_int64(run, 0));
         if (bins)
             add_run(histograms, row_index(samples, row), (uint32_t)sqlite3_column_int64(run, 3), bins);
     }
