@@ -36,12 +36,6 @@ double shortfall_count(const Shortfall *shortfall, const ShortfallRow *row, cons
     return account_count(shortfall->samples, row->stored, metric, sender);
 }
 
-/* Returns NaN if the run lacks the metric. */
-static double stored_value(const Samples *samples, const ShortfallRow *row, const char *metric, uint32_t replication)
-{
-    return samples_named_at(samples, row->stored, metric, replication);
-}
-
 /* Sets the place of a row.  Returns false if the variant plans no item at any point. */
 static bool find_worst_point(const Shortfall *shortfall, uint32_t variant, ShortfallRow *worst)
 {
@@ -78,8 +72,8 @@ static void row_read(const Samples *samples, ShortfallRow *row)
     bool has_shortfall = false;
     for (guint i = 0; i < row->runs; i++) {
         uint32_t replication = planned[i].replication;
-        double items = planned[i].value + stored_value(samples, row, ACCOUNT_EXTRA, replication);
-        has_shortfall |= stored_value(samples, row, ACCOUNT_COMPLETED, replication) < items;
+        double items = planned[i].value + samples_named_at(samples, row->stored, ACCOUNT_EXTRA, replication);
+        has_shortfall |= samples_named_at(samples, row->stored, ACCOUNT_COMPLETED, replication) < items;
     }
 
     for (guint i = 0; has_shortfall && i < row->runs; i++)
@@ -182,8 +176,8 @@ static void trials_plan(const Shortfall *shortfall, ShortfallRow *row, double af
     for (guint s = 0; s < row->senders->len; s++) {
         KnownMean share = { 0 };
         for (guint r = 0; r < runs; r++)
-            known_mean_add(&share, stored_value(shortfall->samples, row, ratio_of(row, s),
-                                                g_array_index(row->replications, uint32_t, r)));
+            known_mean_add(&share, samples_named_at(shortfall->samples, row->stored, ratio_of(row, s),
+                                                    g_array_index(row->replications, uint32_t, r)));
         completed[s] = known_mean(share);
     }
 

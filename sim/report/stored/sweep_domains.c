@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "core/declared.h"
+#include "core/intern.h"
 #include "failure/domains.h"
 #include "registry/plugins.h"
 #include "report/format/layout.h"
@@ -22,8 +23,7 @@ const char *domains_drawn_noun(const Ini *settings, const char *title, const cha
 
     g_auto(DomainRule) rule;
     (void)domain_rule_parse(settings_value(settings, title, DOMAINS_KEY), &rule);
-    g_autofree char *noun = table_clean(domain_rule_noun(&rule));
-    return g_intern_string(noun);
+    return intern_taken(table_clean(domain_rule_noun(&rule)));
 }
 
 /* What a swept key draws.  All nouns are interned. */
@@ -83,8 +83,7 @@ const char *domains_heading(const Samples *samples, const SweepKey *key)
         return "victims";
 
     g_autofree char *plural = domain_noun_for(nouns.differs ? DOMAINS_NOUN : nouns.noun, 2);
-    g_autofree char *heading = g_strconcat(plural, " hit", NULL);
-    return g_intern_string(heading);
+    return intern_taken(g_strconcat(plural, " hit", NULL));
 }
 
 bool domains_name_counts(const Samples *samples, SweepKey *key)
