@@ -2,7 +2,6 @@
 /* Broker: each node is a client of its nearest broker.  A publication goes to the broker of its source, from there to
  * the other brokers, and from each to its clients.  tree/tree_brokers.c has the behavior of the nodes. */
 #include "core/about.h"
-#include "core/condition.h"
 #include "core/message_kinds.h"
 #include "core/phrase.h"
 #include "protocol/parts/brokers.h"

@@ -5,7 +5,6 @@
 #include <string.h>
 
 #include "core/error.h"
-#include "core/fault.h"
 #include "core/file.h"
 #include "core/path.h"
 #include "core/spelling.h"

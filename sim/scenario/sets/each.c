@@ -3,8 +3,6 @@
 #include "core/spelling.h"
 #include "scenario/nodes/make.h"
 #include "scenario/nodes/places.h"
-#include "scenario/sets/sets_private.h"
-#include "scenario/sites.h"
 
 #define KEY "members"
 
