@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Writes the runs of communication models as JSON; live_run.js describes it. */
 #include "figure/plot_setting.h"
+#include "report/stored/settings.h"
 #include "report/setup/setup.h"
 #include "report/stored/account.h"
 #include "report/summary/messaging.h"
@@ -62,7 +63,9 @@ static void add_run(JsonBuilder *json, Samples *samples, const Scenario *scenari
         const Part *failure = scenario->failures->pdata[i];
         g_autofree char *title = g_strconcat("failure ", failure->name, NULL);
         g_autofree char *words = setup_failure_name(samples, variants, NULL, title);
-        json_add(json, "{ name: %s, words: %s }", failure->name, words ? words : title);
+        const char *target = settings_value(settings_shared(samples, variants), title, "target");
+        json_add(json, "{ name: %s, words: %s, target: %s }", failure->name, words ? words : title,
+                 target ? target : "");
     }
     json_add(json, "]");
     add_totals(json, samples, variant);

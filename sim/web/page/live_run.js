@@ -1,6 +1,6 @@
 /* One run of calls and queues on the live page: its totals, its curves over time, and its sequence chart.
  *
- * run: { name, failures: [{ name, words }], senders: [{ name, item, counts }], counts: [[label, count], …],
+ * run: { name, failures: [{ name, words, target }], senders: [{ name, item, counts }], counts: [[label, count], …],
  *        events: [[failure, time, kind, node, other], …], series: [[name, time, value], …],
  *        processes: [[name, node, time, event], …], links: [[node, node], …] }.  Times are in ms. */
 "use strict";
@@ -13,10 +13,15 @@ const FEWEST_ITEMS = 5;         /* the calls or messages of a sender that are wo
 const endOfRun = (run) => Math.max(0, ...run.series.map(([, time]) => time));
 
 /* A process can restart by itself.  Returns when the processes that crashed at a time all run again. */
-function timeOfRestart({ processes }, crash) {
+function timeOfRestart({ processes }, crash, target) {
     const names = processes.filter(([, , time, event]) => time === crash && event === "proc.crash").map(([name]) => name);
     const restartOf = (name) => processes.find(([own, , time, event]) => own === name && time >= crash && event === "proc.restart")?.[2];
-    return names.length ? Math.max(...names.map((name) => restartOf(name) ?? Infinity)) : Infinity;
+    const times = names.map((name) => restartOf(name) ?? Infinity);
+
+    /* A process that has not run yet, as at 0 s, records only its start. */
+    for (const [name, , time, event] of processes)
+        if (event === "proc.start" && time >= crash && (name === target || name.startsWith(`${target}[`))) times.push(time);
+    return times.length ? Math.max(...times) : Infinity;
 }
 
 /* Returns when a failure begins and ends in a run, and the nodes of its first event; null if it does not happen.
@@ -27,7 +32,8 @@ function periodOf(run, name) {
 
     const [, from, first, node, other] = events[0], [, last, kind] = events.at(-1);
     const planned = ENDING_EVENTS.includes(kind) ? last : Infinity;
-    const until = first === "process-crash" ? Math.min(planned, timeOfRestart(run, from)) : planned;
+    const target = run.failures.find((failure) => failure.name === name)?.target;
+    const until = first === "process-crash" ? Math.min(planned, timeOfRestart(run, from, target)) : planned;
     return { from, until, planned, node, other, isCommand: ENDING_EVENTS.includes(first) };
 }
 

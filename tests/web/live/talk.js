@@ -108,6 +108,10 @@ async function ownRestart() {
 
 async function longRun() {
     await shows("#failures p", /at 10 s, restored at 11 s/, "the list knows that a process restarts by itself");
+    const end = await browser.run(`const { failures } = talk.runs[0], [{ name, target }] = failures;
+        return periodOf({ failures, events: [[name, 0, "process-crash"]], processes: [[target, 0, 1000, "proc.start"]] }, name).until`);
+    const target = await browser.run("return talk.runs[0].failures[0].target");
+    result(target && end === 1000, "also if it has crashed before its start", `${target} ${end}`);
     await browser.run(`$(".row button").click()`);
     const part = () => browser.run(`return [$(".part").textContent, $(".sequence").querySelectorAll(".arrow, .fold").length]`);
     const [words, rows] = await part(), spans = (sentences) => sentences.match(/[\d.]+(?=\ss)/g).map(Number), [first, last, from, until] = spans(words);
