@@ -89,8 +89,9 @@ def crashed_hosts() -> None:
 
 
 def shipped() -> None:
+    """Their `answer` leaves the account to --details."""
     for path in sorted(Path(HERE).parents[1].glob("scenarios/ipc/*.ini")):
-        screen, rows = run(str(path)) if path.stem != "multicast-over-models" else ("", [])
+        screen, rows = run(str(path), "--details") if path.stem != "multicast-over-models" else ("", [])
         if rows:
             check(not problems(screen, rows), f"{path.stem} adds up", f"{problems(screen, rows)}\n{screen}")
             setup = fields(screen)
