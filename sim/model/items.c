@@ -92,7 +92,7 @@ void items_add_producer(Items *all, uint32_t producer, Completion *completion)
 {
     g_array_set_size(all->producers, MAX(all->producers->len, producer + 1));
     GHashTable *messages = g_hash_table_new_full(NULL, NULL, NULL, g_free);
-    ipc_adopt(all->ipc, messages, (GDestroyNotify)g_hash_table_unref);
+    ipc_adopt_table(all->ipc, messages);
     *producer_at(all, producer) = (Producer){ .completion = completion, .messages = messages };
 }
 

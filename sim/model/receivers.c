@@ -38,7 +38,7 @@ static GHashTable *readers_table(Ipc *ipc)
     static const Library library = { .name = "receivers", .size = sizeof(GHashTable *) };
     GHashTable **table = ipc_library(ipc, &library);
     if (!*table)
-        *table = ipc_adopt(ipc, g_hash_table_new(NULL, NULL), (GDestroyNotify)g_hash_table_unref);
+        *table = ipc_adopt_table(ipc, g_hash_table_new(NULL, NULL));
     return *table;
 }
 
@@ -154,7 +154,7 @@ static int by_receiver(const void *one, const void *other)
 static void behind_find(Ipc *ipc, Receivers *receivers, GHashTable *feeders)
 {
     GHashTable *behind = g_hash_table_new_full(NULL, NULL, NULL, (GDestroyNotify)g_array_unref);
-    receivers->behind = ipc_adopt(ipc, behind, (GDestroyNotify)g_hash_table_unref);
+    receivers->behind = ipc_adopt_table(ipc, behind);
 
     qsort(receivers->members, receivers->member_count, sizeof(Member), by_receiver);
     for (uint32_t i = 0; i < receivers->member_count; i++)

@@ -47,25 +47,18 @@ static void add(Router *router, const char *name, const AmqpExchange *settings)
     router->version++;
 }
 
-Router *amqp_router_new(void)
+Router *amqp_router_new(Ipc *ipc)
 {
     static const struct { const char *name; AmqpKind kind; } given[] = {
         { "", AMQP_DIRECT }, { "amq.direct", AMQP_DIRECT }, { "amq.fanout", AMQP_FANOUT },
         { "amq.topic", AMQP_TOPIC }, { "amq.headers", AMQP_HEADERS }, { "amq.match", AMQP_HEADERS },
     };
-    Router *router = g_new0(Router, 1);
-    router->exchanges = g_hash_table_new_full(NULL, NULL, NULL, exchange_free);
-    router->queues = g_hash_table_new(NULL, NULL);
+    Router *router = ipc_new0(ipc, Router, 1);
+    router->exchanges = ipc_adopt_table(ipc, g_hash_table_new_full(NULL, NULL, NULL, exchange_free));
+    router->queues = ipc_adopt_table(ipc, g_hash_table_new(NULL, NULL));
     for (size_t i = 0; i < G_N_ELEMENTS(given); i++)
         add(router, given[i].name, &(AmqpExchange){ .kind = given[i].kind, .durable = true });
     return router;
-}
-
-void amqp_router_free(Router *router)
-{
-    g_hash_table_unref(router->exchanges);
-    g_hash_table_unref(router->queues);
-    g_free(router);
 }
 
 bool amqp_router_has(const Router *router, const char *exchange) { return find(router, exchange) != NULL; }

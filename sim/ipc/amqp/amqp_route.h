@@ -14,8 +14,7 @@ typedef struct {
 
 typedef struct Router Router;
 
-Router *amqp_router_new(void);       /* with the predefined exchanges "", amq.direct, amq.fanout, … */
-void amqp_router_free(Router *router);
+Router *amqp_router_new(Ipc *ipc);   /* `ipc` owns it; with the predefined exchanges "", amq.direct, amq.fanout, … */
 
 /* Returns 0 or the reply code of an error.  If `settings` is NULL, only checks that the exchange exists. */
 int amqp_router_declare(Router *router, const char *name, const AmqpExchange *settings);

@@ -4,29 +4,16 @@
 #include "ipc/amqp/amqp_frame.h"
 #include "ipc/amqp/amqp_topology_private.h"
 
-AmqpTopology *amqp_topology_new(Address broker, const AmqpSettings *client, AmqpVersion version)
+AmqpTopology *amqp_topology_new(Ipc *ipc, Address broker, const AmqpSettings *client, AmqpVersion version)
 {
-    AmqpTopology *topology = g_new0(AmqpTopology, 1);
+    AmqpTopology *topology = ipc_new0(ipc, AmqpTopology, 1);
     *topology = (AmqpTopology){ .broker = broker, .client = *client, .version = version,
-                                .exchanges = g_hash_table_new_full(g_str_hash, g_str_equal, NULL, g_free),
-                                .queues = g_hash_table_new_full(g_str_hash, g_str_equal, NULL, g_free),
-                                .bindings = g_ptr_array_new_with_free_func(g_free),
-                                .router = amqp_router_new(),
-                                .producers = g_ptr_array_new_with_free_func(amqp_producer_free),
-                                .consumers = g_ptr_array_new_with_free_func(g_free) };
+        .exchanges = ipc_adopt_table(ipc, g_hash_table_new_full(g_str_hash, g_str_equal, NULL, g_free)),
+        .queues = ipc_adopt_table(ipc, g_hash_table_new_full(g_str_hash, g_str_equal, NULL, g_free)),
+        .bindings = ipc_list(ipc, g_free), .router = amqp_router_new(ipc),
+        .producers = ipc_list(ipc, amqp_producer_free), .consumers = ipc_list(ipc, g_free) };
     amqp_topology_exchange(topology, "", &(AmqpExchange){ .kind = AMQP_DIRECT, .durable = true });
     return topology;
-}
-
-void amqp_topology_free(AmqpTopology *topology)
-{
-    g_ptr_array_unref(topology->producers);
-    g_ptr_array_unref(topology->consumers);
-    g_hash_table_unref(topology->exchanges);
-    g_hash_table_unref(topology->queues);
-    g_ptr_array_unref(topology->bindings);
-    amqp_router_free(topology->router);
-    g_free(topology);
 }
 
 void amqp_topology_exchange(AmqpTopology *topology, const char *name, const AmqpExchange *settings)

@@ -29,9 +29,9 @@ typedef struct {
 
 typedef enum { AMQP_0_9_1, AMQP_1_0 } AmqpVersion;
 
-/* Creates the state that all producers and consumers of one broker share.  They connect with the settings `client`. */
-AmqpTopology *amqp_topology_new(Address broker, const AmqpSettings *client, AmqpVersion version);
-void amqp_topology_free(AmqpTopology *topology);
+/* Creates the state that all producers and consumers of one broker share.  `ipc` owns it.  They connect with
+ * the settings `client`. */
+AmqpTopology *amqp_topology_new(Ipc *ipc, Address broker, const AmqpSettings *client, AmqpVersion version);
 
 /* The next three functions record what producers and consumers declare again after a reconnection.  They do not contact
  * the broker: at the start, the caller must also declare these objects at the broker, except exclusive queues. */

@@ -43,9 +43,9 @@ static void listen(Broker *broker)
 Broker *broker_new(Ipc *ipc, NodeId host, const char *name, const BrokerSettings *settings)
 {
     Amqp *amqp = amqp_of(ipc);
-    Broker *broker = g_new0(Broker, 1);
+    Broker *broker = ipc_new0(ipc, Broker, 1);
     *broker = (Broker){ .amqp = amqp, .ipc = ipc, .host = host, .name = g_intern_string(name), .set = *settings,
-                        .router = amqp_router_new(), .queues = g_ptr_array_new(), .connections = g_ptr_array_new(),
+                        .router = amqp_router_new(ipc), .queues = ipc_list(ipc, NULL), .connections = ipc_list(ipc, NULL),
                         .all_queues = g_ptr_array_new_with_free_func(broker_queue_free) };
     STAILQ_INIT(&broker->writes);
     STAILQ_INIT(&broker->done);
@@ -136,11 +136,7 @@ void broker_free(void *data)
     Broker *broker = data;
     discard_streams(broker);
     halt(broker);
-    amqp_router_free(broker->router);
-    g_ptr_array_unref(broker->queues);
     g_ptr_array_unref(broker->all_queues);
-    g_ptr_array_unref(broker->connections);
-    g_free(broker);
 }
 
 /* ---- administration ---- */

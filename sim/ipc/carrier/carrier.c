@@ -21,7 +21,7 @@ Carrier *carrier_new(Ipc *ipc, const CarrierSettings *settings, const CarrierUse
         CarrierEnd *end = &carrier->ends[v];
         g_autofree char *name = g_strdup_printf("carrier-%u", v);
         *end = (CarrierEnd){ .carrier = carrier, .host = v, .handles = g_hash_table_new(NULL, NULL) };
-        ipc_adopt(ipc, end->handles, (GDestroyNotify)g_hash_table_unref);
+        ipc_adopt_table(ipc, end->handles);
         if (model->prepare) model->prepare(end);
         end->process = process_new(ipc, v, name, model->body, end);
         if (ipc_is_up(ipc, v)) process_restart(end->process);

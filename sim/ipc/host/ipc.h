@@ -62,6 +62,7 @@ uint64_t ipc_link_queue(const Ipc *ipc);
 void *ipc_adopt(Ipc *ipc, void *object, GDestroyNotify destroy);
 /* Like g_new0(), but `ipc` owns the memory. */
 #define ipc_new0(ipc, Type, count) ((Type *)ipc_adopt(ipc, g_new0(Type, count), g_free))
+#define ipc_adopt_table(ipc, table) ((GHashTable *)ipc_adopt(ipc, table, (GDestroyNotify)g_hash_table_unref))
 /* Returns an empty array that `ipc` owns.  `free_element` may be NULL. */
 GPtrArray *ipc_list(Ipc *ipc, GDestroyNotify free_element);
 

@@ -177,7 +177,7 @@ static void host_up(void *programs, NodeId host)
 
 static void programs_start(Ipc *ipc, void *programs)
 {
-    ((Programs *)programs)->by_process = ipc_adopt(ipc, g_hash_table_new(NULL, NULL), (GDestroyNotify)g_hash_table_unref);
+    ((Programs *)programs)->by_process = ipc_adopt_table(ipc, g_hash_table_new(NULL, NULL));
 }
 
 static const Library programs_library = {

@@ -76,9 +76,6 @@ static void ended(void *user)
 {
     MqManager *manager = user;
     while (!LIST_EMPTY(&manager->agents)) agent_end(LIST_FIRST(&manager->agents));
-    g_ptr_array_unref(manager->channels);
-    g_hash_table_unref(manager->definitions);
-    g_free(manager);
 }
 
 static QueueStore *store_listening_at(const Queues *all, Address address)
@@ -107,7 +104,7 @@ MqManager *mq_manager_new(Ipc *ipc, NodeId host, const char *name, const MqManag
 {
     enum { CLIENT_HEADER = 392 };                       /* bytes that IBM MQ adds to each message of a client */
     if (!settings) settings = &mq_manager_defaults;
-    MqManager *manager = g_new0(MqManager, 1);
+    MqManager *manager = ipc_new0(ipc, MqManager, 1);
     *manager = (MqManager){ .ipc = ipc, .all = queues_of(ipc), .name = g_intern_string(name),
                             .dead_letters = g_intern_string(settings->dead_letter_queue),
                             .default_xmitq = g_intern_string(settings->default_xmitq),
@@ -125,8 +122,8 @@ MqManager *mq_manager_new(Ipc *ipc, NodeId host, const char *name, const MqManag
     manager->store->started = started;
     manager->store->stopping = stopping;
     manager->store->ended = ended;
-    manager->definitions = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free);
-    manager->channels = g_ptr_array_new_with_free_func(g_free);
+    manager->definitions = ipc_adopt_table(ipc, g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free));
+    manager->channels = ipc_list(ipc, g_free);
     if (manager_is_up(manager)) started(manager);
     return manager;
 }

@@ -196,7 +196,7 @@ static void start(Ipc *ipc, void *state)
     Queues *all = state;
     all->ipc = ipc;
     all->stores = g_ptr_array_new_with_free_func(store_free);
-    all->by_process = g_hash_table_new_full(NULL, NULL, NULL, g_free);
+    all->by_process = ipc_adopt_table(ipc, g_hash_table_new_full(NULL, NULL, NULL, g_free));
 }
 
 static void stop(void *state)
@@ -209,7 +209,6 @@ static void stop(void *state)
     }
     sessions_free(all);
     g_ptr_array_unref(all->stores);
-    g_hash_table_unref(all->by_process);
 }
 
 static const Library queue_library = {

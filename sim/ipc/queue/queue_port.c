@@ -178,20 +178,14 @@ Inlet queue_port_inlet(QueuePort *port)
                     .limits_returns = port->set.backout_threshold > 0 };
 }
 
-/* ---- creation and end ---- */
+/* ---- the port ---- */
 
-QueuePort *queue_port_new(const QueuePortSettings *settings)
+QueuePort *queue_port_new(Ipc *ipc, const QueuePortSettings *settings)
 {
-    QueuePort *port = g_new0(QueuePort, 1);
-    *port = (QueuePort){ .set = *settings, .users = g_hash_table_new_full(NULL, NULL, g_free, NULL) };
+    QueuePort *port = ipc_new0(ipc, QueuePort, 1);
+    port->set = *settings;
+    port->users = ipc_adopt_table(ipc, g_hash_table_new_full(NULL, NULL, g_free, NULL));
     return port;
-}
-
-void queue_port_free(void *data)
-{
-    QueuePort *port = data;
-    g_hash_table_unref(port->users);
-    g_free(port);
 }
 
 const Queue *queue_port_queue(const QueuePort *port) { return queue_find(port->set.store, port->set.name); }

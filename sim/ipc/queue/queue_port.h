@@ -13,9 +13,8 @@ typedef struct {
     const char *backout_queue;          /* name of the backout queue in the same store */
 } QueuePortSettings;
 
-/* The strings of `settings` must stay valid.  The caller must free the port after the run. */
-QueuePort *queue_port_new(const QueuePortSettings *settings);
-void queue_port_free(void *port);
+/* The strings of `settings` must stay valid.  `ipc` owns the port. */
+QueuePort *queue_port_new(Ipc *ipc, const QueuePortSettings *settings);
 
 /* Returns the queue as a destination for producers.  If the process has started a transaction, its puts belong
  * to the transaction.  The routing key is ignored.  After a restart of the store the next put opens the queue again. */

@@ -96,7 +96,7 @@ struct QueueStore {
     QueueStore *(*next_hop)(void *user, const Queue *xmitq);    /* the other end of its channel; NULL: none */
     void (*started)(void *user);
     void (*stopping)(void *user);       /* called when the store stops, before its transactions are rolled back */
-    void (*ended)(void *user);          /* called at the end of the run; frees the queue manager */
+    void (*ended)(void *user);          /* called at the end of the run; ends the agents of the manager */
 };
 
 typedef enum {

@@ -51,12 +51,12 @@ static void rpc_open(Ipc *ipc, void *state)
 {
     Rpc *rpc = state;
     rpc->ipc = ipc;
-    rpc->servers = g_hash_table_new(id_hash, NULL);
+    rpc->servers = ipc_adopt_table(ipc, g_hash_table_new(id_hash, NULL));
     rpc->all_servers = g_ptr_array_new_with_free_func(server_free);
     rpc->totals = ipc_list(ipc, g_free);
     rpc->channels = ipc_list(ipc, NULL);
     rpc->futures = slots_new(ipc);
-    rpc->log = g_array_new(FALSE, FALSE, sizeof(Logged));
+    rpc->log = ipc_adopt(ipc, g_array_new(FALSE, FALSE, sizeof(Logged)), (GDestroyNotify)g_array_unref);
     rpc->executed = ipc_adopt(ipc, number_set_new(), number_set_free);
     rpc->next_port = 1u << 16;
 }
@@ -66,14 +66,12 @@ static void rpc_stop(void *state)
     Rpc *rpc = state;
     while (rpc->channels->len) channel_close(rpc->channels->pdata[rpc->channels->len - 1], true);
     unread_free(rpc);
-    g_hash_table_unref(rpc->servers);
     g_ptr_array_unref(rpc->all_servers);
     for (guint i = 0; i < rpc->futures.items->len; i++) {
         RpcFuture *future = rpc->futures.items->pdata[i];
         ipc_message_drop(future->reply);
         ipc_message_drop(future->request.request);
     }
-    g_array_unref(rpc->log);
 }
 
 /* ---- protocol messages ---- */

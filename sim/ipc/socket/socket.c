@@ -315,7 +315,7 @@ static void start(Ipc *ipc, void *state)
     all->tables = g_hash_table_new_full(NULL, NULL, NULL, table_free);
     for (int i = 0; i < 2; i++) all->bound[i] = ipc_new0(ipc, Socket *, ipc_hosts(ipc));
     all->ports = ipc_new0(ipc, uint32_t, ipc_hosts(ipc));
-    all->time_waits = g_array_new(FALSE, FALSE, sizeof(TimeWait));
+    all->time_waits = ipc_adopt(ipc, g_array_new(FALSE, FALSE, sizeof(TimeWait)), (GDestroyNotify)g_array_unref);
 }
 
 /* Ends the TIME-WAIT state of all ports of the host.  Open sockets are closed when their process ends. */
@@ -345,7 +345,6 @@ static void stop(void *state)
 {
     SocketLibrary *all = state;
     g_hash_table_unref(all->tables);
-    g_array_unref(all->time_waits);
 }
 
 static void unfinished(void *state, Packet *packet)

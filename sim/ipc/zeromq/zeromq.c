@@ -50,7 +50,6 @@ void zeromq_release(ZeromqSocket *socket)
     g_clear_pointer(&socket->routes, g_hash_table_unref);
     g_clear_pointer(&socket->subscribers, g_hash_table_unref);
     g_clear_pointer(&socket->found, g_ptr_array_unref);
-    g_ptr_array_add(all->closed, socket);               /* not freed yet: a process may still be blocked on it */
 }
 
 /* Last step of closing a socket: drops its messages that are in no pipe, and wakes the blocked processes. */
@@ -102,7 +101,7 @@ ZeromqSocket *zeromq_open(Process *owner, ZeromqType type, const char *name, con
 {
     Ipc *ipc = process_ipc(owner);
     Zeromq *all = ipc_library(ipc, &zeromq_library);
-    ZeromqSocket *socket = g_new(ZeromqSocket, 1);
+    ZeromqSocket *socket = ipc_new0(ipc, ZeromqSocket, 1);      /* a process can be blocked on a closed socket */
     *socket = (ZeromqSocket){ .resource = { .end = owner_ended }, .all = all, .name = g_intern_string(name),
                               .owner = g_intern_string(process_name(owner)), .host = process_host(owner),
                               .type = type, .pattern = patterns[type],
@@ -128,11 +127,10 @@ static void start(Ipc *ipc, void *state)
     Zeromq *all = state;
     all->ipc = ipc;
     TAILQ_INIT(&all->sockets);
-    all->bound = g_hash_table_new(NULL, NULL);
-    all->waiting = g_ptr_array_new();
-    all->counts = g_hash_table_new_full(g_str_hash, g_str_equal, NULL, g_free);
-    all->ports = g_hash_table_new(g_str_hash, g_str_equal);
-    all->closed = g_ptr_array_new_with_free_func(g_free);
+    all->bound = ipc_adopt_table(ipc, g_hash_table_new(NULL, NULL));
+    all->waiting = ipc_list(ipc, NULL);
+    all->counts = ipc_adopt_table(ipc, g_hash_table_new_full(g_str_hash, g_str_equal, NULL, g_free));
+    all->ports = ipc_adopt_table(ipc, g_hash_table_new(g_str_hash, g_str_equal));
 }
 
 static void host_down(void *state, NodeId host)
@@ -165,11 +163,6 @@ static void stop(void *state)
     Zeromq *all = state;
     all->stopped = true;
     while (!TAILQ_EMPTY(&all->sockets)) vanish(TAILQ_FIRST(&all->sockets));
-    g_hash_table_unref(all->bound);
-    g_ptr_array_unref(all->waiting);
-    g_hash_table_unref(all->counts);
-    g_hash_table_unref(all->ports);
-    g_ptr_array_unref(all->closed);
 }
 
 static const Library zeromq_library = {

@@ -220,7 +220,6 @@ struct Zeromq {
     GPtrArray *waiting;         /* in-process: pipes whose endpoint is not bound yet; elements: Pipe * */
     GHashTable *counts;         /* maps the name of a socket to its ZeromqCounts *, owned */
     GHashTable *ports;          /* maps the name of an endpoint to its port */
-    GPtrArray *closed;          /* closed sockets, kept until the end of the run; elements: ZeromqSocket *, owned */
     bool stopped;               /* the run is over: no more events */
 };
 

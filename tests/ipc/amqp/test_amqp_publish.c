@@ -253,14 +253,12 @@ static void blocked_publisher_crashes(void)
     static const Body bodies[] = { fills_the_send_buffer, waits_for_a_connection };
     for (size_t i = 0; i < G_N_ELEMENTS(bodies); i++) {
         Bench *bench = bench_new(NULL);
-        AmqpTopology *topology = amqp_topology_new(broker_address(bench->broker), &amqp_defaults, AMQP_0_9_1);
-        bench->shared[0] = topology;
+        bench->shared[0] = amqp_topology_new(bench->lab->ipc, broker_address(bench->broker), &amqp_defaults, AMQP_0_9_1);
         Process *publisher = bench_program(bench, bodies[i]);
         lab_run(bench->lab, 1 * S);
         g_assert_cmpint(live_messages, >, 0);
         process_crash(publisher);
         bench_free(bench, 0);
-        amqp_topology_free(topology);
         g_assert_cmpint(live_messages, ==, 0);
     }
 }
