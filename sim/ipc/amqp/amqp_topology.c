@@ -59,10 +59,9 @@ void amqp_topology_route(void *exchange, const Envelope *envelope, GArray *arriv
 /* True if a message can match both bindings of the exchange.  Patterns and headers are assumed to overlap. */
 static bool may_overlap(const DeclaredExchange *exchange, const AmqpBinding *a, const AmqpBinding *b)
 {
-    bool patterns = exchange->set.kind == AMQP_TOPIC && ((a->key && strpbrk(a->key, "*#")) ||
-                                                         (b->key && strpbrk(b->key, "*#")));
+    bool patterns = exchange->set.kind == AMQP_TOPIC && (strpbrk(a->key, "*#") || strpbrk(b->key, "*#"));
     bool by_key = exchange->set.kind == AMQP_DIRECT || exchange->set.kind == AMQP_TOPIC;
-    return !by_key || patterns || strcmp(a->key ? a->key : "", b->key ? b->key : "") == 0;
+    return !by_key || patterns || a->key == b->key;
 }
 
 static bool copies_from(const AmqpTopology *topology, const char *name, GHashTable *visited)

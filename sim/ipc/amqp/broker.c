@@ -160,25 +160,16 @@ bool broker_queue_state(const Broker *broker, const char *name, AmqpQueueState *
     return queue != NULL;
 }
 
-uint32_t broker_depth_max(const Broker *broker, const char *name)
+BrokerQueueCounts broker_queue_counts(const Broker *broker, const char *name)
 {
-    uint32_t deepest = 0;
+    BrokerQueueCounts counts = { 0 };
     for (guint i = 0; i < broker->all_queues->len; i++) {
         const BrokerQueue *queue = broker->all_queues->pdata[i];
-        if (g_str_equal(queue->end.name, name)) deepest = MAX(deepest, queue->deepest);
+        if (!g_str_equal(queue->end.name, name)) continue;
+        counts.deepest = MAX(counts.deepest, queue->deepest);
+        counts.over_limit += queue->over_limit;
     }
-    return deepest;
-}
-
-uint64_t broker_over_limit(const Broker *broker, const char *name)
-{
-    uint64_t removed = 0;
-    for (guint i = 0; i < broker->all_queues->len; i++) {
-        const BrokerQueue *queue = broker->all_queues->pdata[i];
-        if (g_str_equal(queue->end.name, name))
-            removed += queue->over_limit;
-    }
-    return removed;
+    return counts;
 }
 
 void broker_count(Broker *broker)

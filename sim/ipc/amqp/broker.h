@@ -56,8 +56,9 @@ BrokerTimeouts broker_timeouts(const Broker *broker);
 
 /* Sets *state to the state of a queue.  Returns false if the queue does not exist. */
 bool broker_queue_state(const Broker *broker, const char *queue, AmqpQueueState *state);
-/* Returns the maximum number of waiting messages so far in a queue of this name, even a deleted one. */
-uint32_t broker_depth_max(const Broker *broker, const char *queue);
-
-/* Returns how many messages the delivery limit has removed from the queues of this name. */
-uint64_t broker_over_limit(const Broker *broker, const char *name);
+/* Covers all queues that have had one name, also deleted ones. */
+typedef struct {
+    uint32_t deepest;           /* maximum number of waiting messages so far */
+    uint64_t over_limit;        /* messages that the delivery limit has removed */
+} BrokerQueueCounts;
+BrokerQueueCounts broker_queue_counts(const Broker *broker, const char *name);
