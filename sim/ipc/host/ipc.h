@@ -27,6 +27,7 @@ typedef struct {
     void (*send)(void *user, NodeId from, NodeId to, uint32_t bytes, uint32_t packet, bool overlay);
     bool (*is_up)(void *user, NodeId host);
     bool limits_bandwidth;      /* true if a packet can take longer the larger it is */
+    uint64_t link_queue;        /* the bytes that can wait for an access link */
 } Fabric;
 
 Ipc *ipc_new(const Fabric *fabric);
@@ -39,7 +40,6 @@ void ipc_finish(Ipc *ipc);
 void ipc_arrived(Ipc *ipc, uint32_t packet);
 void ipc_lost(Ipc *ipc, uint32_t packet);
 void ipc_timer(Ipc *ipc, uint32_t tag);
-void ipc_packet_ends(const Ipc *ipc, uint32_t packet, NodeId *from, NodeId *to);
 void ipc_host_down(Ipc *ipc, NodeId host);
 void ipc_host_up(Ipc *ipc, NodeId host);
 void ipc_settle(Ipc *ipc);              /* runs all ready processes; call it after changes made outside of events */
@@ -50,12 +50,9 @@ SimTime ipc_now(const Ipc *ipc);
 uint32_t ipc_hosts(const Ipc *ipc);
 bool ipc_is_up(const Ipc *ipc, NodeId host);
 bool ipc_limits_bandwidth(const Ipc *ipc);
+uint64_t ipc_link_queue(const Ipc *ipc);
 Random *ipc_random(Ipc *ipc, NodeId host);          /* the random number generator of this host */
 Random ipc_stream(const Ipc *ipc, const char *name, uint64_t index);    /* a stream that does not depend on a host */
-
-/* The bytes that can wait for an access link; 0 until they are set. */
-void ipc_set_link_queue(Ipc *ipc, uint64_t bytes);
-uint64_t ipc_link_queue(const Ipc *ipc);
 
 /* Makes `ipc` the owner of `object`, and returns `object`.  ipc_free() calls destroy(object) after it has stopped all
  * libraries.  destroy() must not use other objects of the run. */
@@ -120,7 +117,8 @@ void *ipc_library(Ipc *ipc, const Library *library);
 /* Sends a copy of *packet.  It is lost if the receiver is down or unreachable. */
 void ipc_send(Ipc *ipc, const Packet *packet);
 
-/* Returns the packet with this number from Fabric.send(), or NULL if it has arrived or was lost. */
+/* These return the packet with this number from Fabric.send(); the second returns NULL if it has arrived or was lost. */
+const Packet *ipc_packet_at(const Ipc *ipc, uint32_t number);
 const Packet *ipc_packet_in_flight(const Ipc *ipc, uint32_t number);
 
 /* ---- message accounting ---- */

@@ -49,9 +49,9 @@ static bool limits_access(const World *world)
 void packets_open(World *world)
 {
     Fabric fabric = { world, &world->now, world->nodes, world->seed, timer, cancel, send_packet, is_up,
-                      limits_access(world) || world->path_links || world->site_links };
+                      limits_access(world) || world->path_links || world->site_links,
+                      limits_access(world) ? world->scenario->network.queue : UINT64_MAX };
     world->models->ipc = ipc_new(&fabric);
-    ipc_set_link_queue(world->models->ipc, limits_access(world) ? world->scenario->network.queue : UINT64_MAX);
 
     static const PausePlan pauses = { work_end, paused_since };
     if (pause_stops_programs(world)) ipc_plan_pauses(world->models->ipc, &pauses);
@@ -59,19 +59,17 @@ void packets_open(World *world)
 
 void packet_arrive(World *world, NodeId node, const Message *message)
 {
-    NodeId from, to;
-    ipc_packet_ends(world->models->ipc, (uint32_t)message->word, &from, &to);
+    NodeId to = ipc_packet_at(world->models->ipc, (uint32_t)message->word)->to;
     if (node == to) ipc_arrived(world->models->ipc, (uint32_t)message->word);
     else overlay_route_send(world, node, to, message);
 }
 
 void packet_dropped(World *world, const Message *message)
 {
-    NodeId from, to;
     Message lost = *message;
     lost.flags &= (uint8_t)~MESSAGE_ROUTED;
-    ipc_packet_ends(world->models->ipc, (uint32_t)message->word, &from, &to);
-    connection_reset(world, from, to, 0, &lost);
+    const Packet *packet = ipc_packet_at(world->models->ipc, (uint32_t)message->word);
+    connection_reset(world, packet->from, packet->to, 0, &lost);
 }
 
 bool packet_needs_way_back(const World *world, const Message *message)

@@ -91,7 +91,7 @@ static inline Lab *lab_new(uint32_t hosts, SimTime latency)
         lab->up[a] = true;
         for (uint32_t b = 0; b < hosts; b++) lab->links[a][b].latency = latency;
     }
-    Fabric fabric = { lab, &lab->now, hosts, 1, lab_timer_, lab_cancel_, lab_send_, lab_is_up_, false };
+    Fabric fabric = { lab, &lab->now, hosts, 1, lab_timer_, lab_cancel_, lab_send_, lab_is_up_, false, 0 };
     lab->ipc = ipc_new(&fabric);
     ipc_watch(lab->ipc, lab_told_, lab);
     return lab;
