@@ -9,6 +9,7 @@
 #pragma once
 #include "core/phrase.h"
 
+/* A sender lists the processes that start the traffic in its key `processes`. */
 typedef enum { ROLE_PROCESS, ROLE_SENDER, ROLE_VIA, ROLE_RECEIVER, ROLE_COUNT } MessagingRole;
 
 typedef struct {

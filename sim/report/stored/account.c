@@ -163,7 +163,7 @@ const char *account_words(const Samples *samples, const char *declared)
 static bool counts_copies(const Model *model)
 {
     for (const Variant *const *kind = model->sections; *kind; kind++)
-        if (model_kind(*kind)->senders)
+        if (section_role((*kind)->name)->role == ROLE_SENDER)
             return false;
     return model->books != NULL;
 }
