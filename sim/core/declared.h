@@ -51,7 +51,6 @@ typedef enum {
     DECLARED_SETTLING,
     DECLARED_ENVIRONMENT,
     DECLARED_ROUTE,
-    DECLARED_DETOUR,
     DECLARED_SORTS
 } DeclarationKind;
 

@@ -21,7 +21,6 @@
 #include "protocol/charge.h"
 #include "protocol/built_in.h"
 #include "protocol/contacts.h"
-#include "protocol/detours.h"
 
 typedef enum { MODE_PUSH, MODE_PULL } Mode;
 typedef enum { INTEREST_FEEDBACK, INTEREST_BLIND } Interest;
@@ -349,7 +348,5 @@ MESSAGE_KINDS(protocol_rumour,
     { ANSWER_NEEDED | ABOUT_PUBLICATIONS, "needed" },
     { ANSWER_KNOWN | ABOUT_PUBLICATIONS, "known" })
 
-KIND_TAKES_DETOURS(protocol_rumour, "mode = pull")
-
 KIND_TRAITS(protocol_rumour, { TRAIT_KEEPS_TO_LINKS, NULL }, { TRAIT_LIMITED_ROUNDS, NULL },
-    { TRAIT_ASSUMES_ALL_LINKED, NULL })
+    { TRAIT_ASSUMES_ALL_LINKED, NULL }, { TRAIT_TAKES_DETOURS, "mode = pull" })
