@@ -157,8 +157,6 @@ const char *queue_reason(int error)
     static const struct { int error; const char *name; } reasons[] = {
         { IPC_ENOBUFS, "MQRC_Q_FULL" }, { IPC_EAGAIN, "MQRC_NO_MSG_AVAILABLE" },
         { IPC_ENOENT, "MQRC_UNKNOWN_OBJECT_NAME" }, { IPC_EHOSTUNREACH, "MQRC_UNKNOWN_REMOTE_Q_MGR" },
-        { IPC_ECONNREFUSED, "MQRC_Q_MGR_NOT_AVAILABLE" }, { IPC_ECONNRESET, "MQRC_CONNECTION_BROKEN" },
-        { IPC_ETIMEDOUT, "MQRC_CONNECTION_BROKEN" }, { IPC_ENOTSUP, "MQRC_OPTION_NOT_VALID_FOR_TYPE" },
     };
     if (error >= 0) return "MQRC_NONE";
     for (unsigned i = 0; i < G_N_ELEMENTS(reasons); i++)
