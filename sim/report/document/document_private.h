@@ -85,8 +85,17 @@ void markup_put(MarkupWriter *writer, const char *before, const char *text, cons
 /* The same for each note (ResultNotice *), with its mark. */
 void markup_notes(MarkupWriter *writer, const char *before, const GPtrArray *notes, const char *after);
 
-/* The same for the text of a field, after its name.  Consecutive fields with one name form one entry. */
-void markup_field(MarkupWriter *writer, const char *before, const GPtrArray *blocks, guint index, const char *after);
+/* The same for each field with the label of that at index `first`, after its name.  Consecutive fields with one name
+ * form one entry.  The first entry follows `before`, and the others follow `between`. */
+void markup_entries(MarkupWriter *writer, const GPtrArray *blocks, guint first, const char *before, const char *between,
+                    const char *after);
 
-/* Appends a title, a paragraph, a line or a passage.  Ignores other blocks. */
-void markup_prose(MarkupWriter *writer, const Block *block);
+/* The functions with which a format writes the blocks that are no running text. */
+typedef struct {
+    void (*fields)(MarkupWriter *writer, const GPtrArray *blocks, guint first, guint end);
+    void (*code)(MarkupWriter *writer, const Block *block);
+    void (*table)(MarkupWriter *writer, const Block *block);
+    guint (*figures)(MarkupWriter *writer, const GPtrArray *blocks, guint first); /* returns how many it has written */
+} BlockWriters;
+
+void markup_blocks(MarkupWriter *writer, const GPtrArray *blocks, const BlockWriters *write);

@@ -7,21 +7,14 @@ static void write_notes(MarkupWriter *writer, const GPtrArray *notes)
     markup_notes(writer, "<p class=\"note\">", notes, "</p>\n");
 }
 
-/* Writes the fields from index `first` on, and returns their number. */
-static guint write_fields(MarkupWriter *writer, const GPtrArray *blocks, guint first)
+static void write_fields(MarkupWriter *writer, const GPtrArray *blocks, guint first, guint end)
 {
-    guint end = first + blocks_count_fields(blocks, first);
     g_string_append(writer->out, "<dl>\n");
     for (guint i = first; i < end; i += blocks_count_same_label(blocks, i)) {
         markup_put(writer, "<dt>", ((const Block *)blocks->pdata[i])->label, "</dt>\n");
-
-        guint entries = blocks_count_same_label(blocks, i);
-        for (guint k = 0; k < entries; k++)
-            markup_field(writer, "<dd>", blocks, i + k, "</dd>\n");
+        markup_entries(writer, blocks, i, "<dd>", "<dd>", "</dd>\n");
     }
-
     g_string_append(writer->out, "</dl>\n");
-    return end - first;
 }
 
 static void write_code(MarkupWriter *writer, const Block *block)
@@ -56,40 +49,21 @@ static void write_table(MarkupWriter *writer, const Block *block)
     g_string_append(writer->out, "</figure>\n");
 }
 
-static void write_figure(MarkupWriter *writer, const Block *block)
+static guint write_figure(MarkupWriter *writer, const GPtrArray *blocks, guint index)
 {
+    const Block *block = blocks->pdata[index];
     guint number = ++writer->written[FLOAT_FIGURE];
     g_string_append_printf(writer->out, "<figure id=\"figure-%u\" class=\"%s\" data-name=\"%s\">\n%s", number,
                            block->is_wide ? "full-width" : "half-width", block->name, block->html);
     g_string_append_printf(writer->out, "<figcaption id=\"" DOCUMENT_CAPTION_ID "\">", number);
     write_caption(writer, "Figure", number, block);
     g_string_append(writer->out, "</figure>\n");
+    return 1;
 }
 
 static void write_blocks(MarkupWriter *writer, const DocumentSection *section)
 {
-    for (guint i = 0; i < section->blocks->len; i++) {
-        const Block *block = section->blocks->pdata[i];
-        switch (block->kind) {
-        case BLOCK_FIELD:
-            i += write_fields(writer, section->blocks, i) - 1;
-            break;
-        case BLOCK_CODE:
-            write_code(writer, block);
-            break;
-        case BLOCK_TABLE:
-            write_table(writer, block);
-            break;
-        case BLOCK_FIGURE:
-            write_figure(writer, block);
-            break;
-        case BLOCK_HTML:
-            g_string_append(writer->out, block->html);
-            break;
-        default:
-            markup_prose(writer, block);
-        }
-    }
+    markup_blocks(writer, section->blocks, &(BlockWriters){ write_fields, write_code, write_table, write_figure });
     write_notes(writer, section->notes);
 }
 

@@ -160,22 +160,14 @@ static void begin_list(MarkupWriter *writer, const GPtrArray *blocks, guint firs
                                  "\\topsep0pt\\itemindent0pt\\itemsep0pt\\parsep0pt}\\rightskip0pt plus1fil\\relax\n");
 }
 
-/* Writes the fields from index `first` on as a list, and returns their number. */
-static guint write_fields(MarkupWriter *writer, const GPtrArray *blocks, guint first)
+static void write_fields(MarkupWriter *writer, const GPtrArray *blocks, guint first, guint end)
 {
-    guint end = first + blocks_count_fields(blocks, first);
     begin_list(writer, blocks, first, end);
-
     for (guint i = first; i < end; i += blocks_count_same_label(blocks, i)) {
         markup_put(writer, "\\item[\\textbf{", ((const Block *)blocks->pdata[i])->label, "}\\hfill]\n");
-
-        guint entries = blocks_count_same_label(blocks, i);
-        for (guint k = 0; k < entries; k++)
-            markup_field(writer, k ? "\\smallskip " : "", blocks, i + k, "\\par\n");
+        markup_entries(writer, blocks, i, "", "\\smallskip ", "\\par\n");
     }
-
     g_string_append(writer->out, "\\end{list}\n\n");
-    return end - first;
 }
 
 /* The columns must fit on one page. */
@@ -268,12 +260,6 @@ static guint write_figures(MarkupWriter *writer, const GPtrArray *blocks, guint 
     return is_pair ? 2 : 1;
 }
 
-static bool is_float(const GPtrArray *blocks, guint index)
-{
-    const Block *block = index < blocks->len ? blocks->pdata[index] : NULL;
-    return block && (block->kind == BLOCK_FIGURE || block->kind == BLOCK_TABLE);
-}
-
 static void write_section(MarkupWriter *writer, const DocumentSection *section)
 {
     take_kept_labels(writer, section, true);
@@ -281,27 +267,7 @@ static void write_section(MarkupWriter *writer, const DocumentSection *section)
     if (section->title)
         markup_put(writer, has_number ? "\\subsection{" : "\\subsection*{", section->title, "}\n\n");
 
-    for (guint i = 0; i < section->blocks->len; i++) {
-        const Block *block = section->blocks->pdata[i];
-        switch (block->kind) {
-        case BLOCK_FIELD:
-            i += write_fields(writer, section->blocks, i) - 1;
-            break;
-        case BLOCK_CODE:
-            write_code(writer, block);
-            break;
-        case BLOCK_TABLE:
-            write_table(writer, block);
-            break;
-        case BLOCK_FIGURE:
-            i += write_figures(writer, section->blocks, i) - 1;
-            break;
-        default:
-            markup_prose(writer, block);
-            if (block->kind == BLOCK_PASSAGE && block->spans->len && is_float(section->blocks, i + 1))
-                g_string_append(writer->out, "\\nopagebreak\n");
-        }
-    }
+    markup_blocks(writer, section->blocks, &(BlockWriters){ write_fields, write_code, write_table, write_figures });
     markup_notes(writer, "", section->notes, "\n\n");
 }
 

@@ -4,21 +4,15 @@
 
 #include "report/document/document_private.h"
 
-/* Writes the fields from index `first` on as a list, and returns their number. */
-static guint write_fields(MarkupWriter *writer, const GPtrArray *blocks, guint first)
+static void write_fields(MarkupWriter *writer, const GPtrArray *blocks, guint first, guint end)
 {
-    guint end = first + blocks_count_fields(blocks, first);
     for (guint i = first; i < end; i += blocks_count_same_label(blocks, i)) {
+        const char *opening = blocks_count_same_label(blocks, i) > 1 ? "\n    - " : " ";
         markup_put(writer, "- **", ((const Block *)blocks->pdata[i])->label, ":**");
-
-        guint entries = blocks_count_same_label(blocks, i);
-        for (guint k = 0; k < entries; k++)
-            markup_field(writer, entries > 1 ? "\n    - " : " ", blocks, i + k, "");
+        markup_entries(writer, blocks, i, opening, opening, "");
         g_string_append_c(writer->out, '\n');
     }
-
     g_string_append_c(writer->out, '\n');
-    return end - first;
 }
 
 /* The fence is longer than any that the code has. */
@@ -63,11 +57,13 @@ static void write_table(MarkupWriter *writer, const Block *block)
 }
 
 /* Without the space, pandoc would print the text of the image as a second caption. */
-static void write_figure(MarkupWriter *writer, const Block *block)
+static guint write_figure(MarkupWriter *writer, const GPtrArray *blocks, guint index)
 {
+    const Block *block = blocks->pdata[index];
     guint number = ++writer->written[FLOAT_FIGURE];
     g_string_append_printf(writer->out, "![Figure %u](plots/%s.svg)&nbsp;\n\n", number, block->name);
     write_caption(writer, "Figure", number, "Image Caption", block);
+    return 1;
 }
 
 static void write_section(MarkupWriter *writer, const DocumentSection *section)
@@ -75,25 +71,7 @@ static void write_section(MarkupWriter *writer, const DocumentSection *section)
     if (section->title)
         markup_put(writer, "## ", section->title, "\n\n");
 
-    for (guint i = 0; i < section->blocks->len; i++) {
-        const Block *block = section->blocks->pdata[i];
-        switch (block->kind) {
-        case BLOCK_FIELD:
-            i += write_fields(writer, section->blocks, i) - 1;
-            break;
-        case BLOCK_CODE:
-            write_code(writer, block);
-            break;
-        case BLOCK_TABLE:
-            write_table(writer, block);
-            break;
-        case BLOCK_FIGURE:
-            write_figure(writer, block);
-            break;
-        default:
-            markup_prose(writer, block);
-        }
-    }
+    markup_blocks(writer, section->blocks, &(BlockWriters){ write_fields, write_code, write_table, write_figure });
     markup_notes(writer, "", section->notes, "\n\n");
 }
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Running text in Markdown, LaTeX and HTML. */
+/* What the writers of Markdown, LaTeX and HTML share: the order of the blocks, and running text. */
 #include "report/document/document_private.h"
 
 void markup_put(MarkupWriter *writer, const char *before, const char *text, const char *after)
@@ -34,17 +34,22 @@ static bool continues_entry(const GPtrArray *blocks, guint index)
            !g_strcmp0(field->label, above->label);
 }
 
-void markup_field(MarkupWriter *writer, const char *before, const GPtrArray *blocks, guint index, const char *after)
+void markup_entries(MarkupWriter *writer, const GPtrArray *blocks, guint first, const char *before, const char *between,
+                    const char *after)
 {
-    const Block *field = blocks->pdata[index];
-    bool continues = continues_entry(blocks, index);
-    g_string_append(writer->out, continues ? "; " : before);
-    if (field->name && !continues) {
-        append_emphasized(writer, field->name);
-        g_string_append(writer->out, ": ");
-    }
+    guint end = first + blocks_count_same_label(blocks, first);
+    for (guint i = first; i < end; i++) {
+        const Block *field = blocks->pdata[i];
+        const char *opening = i == first ? before : between;
+        bool continues = continues_entry(blocks, i);
+        g_string_append(writer->out, continues ? "; " : opening);
+        if (field->name && !continues) {
+            append_emphasized(writer, field->name);
+            g_string_append(writer->out, ": ");
+        }
 
-    markup_put(writer, "", field->text, continues_entry(blocks, index + 1) ? "" : after);
+        markup_put(writer, "", field->text, continues_entry(blocks, i + 1) ? "" : after);
+    }
 }
 
 static void append_number(MarkupWriter *writer, const Span *span)
@@ -82,16 +87,50 @@ static void append_passage(MarkupWriter *writer, const Passage *passage)
     g_string_append(writer->out, writer->style == TABLE_HTML ? "</p>\n" : "\n\n");
 }
 
-void markup_prose(MarkupWriter *writer, const Block *block)
+static bool is_float(const GPtrArray *blocks, guint index)
+{
+    const Block *block = index < blocks->len ? blocks->pdata[index] : NULL;
+    return block && (block->kind == BLOCK_FIGURE || block->kind == BLOCK_TABLE);
+}
+
+void markup_blocks(MarkupWriter *writer, const GPtrArray *blocks, const BlockWriters *write)
 {
     static const char *const title[][2] = { [TABLE_HTML] = { "<h3>", "</h3>\n" },
                                             [TABLE_MARKDOWN] = { "### ", "\n\n" },
                                             [TABLE_LATEX] = { "\\subsubsection*{", "}\n\n" } };
     bool is_html = writer->style == TABLE_HTML;
-    if (block->kind == BLOCK_TITLE)
-        markup_put(writer, title[writer->style][0], block->text, title[writer->style][1]);
-    else if (block->kind == BLOCK_PARAGRAPH || block->kind == BLOCK_LINE)
-        markup_put(writer, is_html ? "<p>" : "", block->text, is_html ? "</p>\n" : "\n\n");
-    else if (block->kind == BLOCK_PASSAGE)
-        append_passage(writer, block);
+    for (guint first = 0, end; first < blocks->len; first = end) {
+        const Block *block = blocks->pdata[first];
+        end = first + 1;
+        switch (block->kind) {
+        case BLOCK_FIELD:
+            end = first + blocks_count_fields(blocks, first);
+            write->fields(writer, blocks, first, end);
+            break;
+        case BLOCK_TITLE:
+            markup_put(writer, title[writer->style][0], block->text, title[writer->style][1]);
+            break;
+        case BLOCK_PARAGRAPH:
+        case BLOCK_LINE:
+            markup_put(writer, is_html ? "<p>" : "", block->text, is_html ? "</p>\n" : "\n\n");
+            break;
+        case BLOCK_PASSAGE:
+            append_passage(writer, block);
+            if (writer->style == TABLE_LATEX && block->spans->len && is_float(blocks, end))
+                g_string_append(writer->out, "\\nopagebreak\n");
+            break;
+        case BLOCK_CODE:
+            write->code(writer, block);
+            break;
+        case BLOCK_TABLE:
+            write->table(writer, block);
+            break;
+        case BLOCK_FIGURE:
+            end = first + write->figures(writer, blocks, first);
+            break;
+        case BLOCK_HTML:
+            g_string_append(writer->out, is_html ? block->html : "");
+            break;
+        }
+    }
 }
