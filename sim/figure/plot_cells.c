@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "figure/plot_roles.h"
+#include "report/format/layout.h"
 #include "report/stored/account.h"
 #include "report/stored/sweep_scope.h"
 #include "scenario/quantity.h"
@@ -46,9 +47,7 @@ static char *list_of_distinct(char **labels)
         if (!g_strv_contains((const char *const *)label + 1, *label))
             g_ptr_array_add(distinct, *label);
 
-    const char *separator = distinct->len > 2 ? ", " : " and ";
-    g_ptr_array_add(distinct, NULL);
-    return g_strjoinv(separator, (char **)distinct->pdata);
+    return layout_join(distinct, ", ", distinct->len > 2 ? ", " : " and ");
 }
 
 /* Metrics can share a label, as the counters of two communication models do.  Then only their names tell them apart. */

@@ -7,6 +7,7 @@
 #include "figure/font.h"
 #include "figure/plot_parts.h"
 #include "figure/sequence/chart_place.h"
+#include "report/format/layout.h"
 
 #define BIG 10.667              /* font size in px: 8 pt */
 
@@ -61,14 +62,6 @@ static void add_times(Canvas *canvas, const ChartPlan *plan, const DurationUnit 
 
 /* ---- lifelines ---- */
 
-static char *names_of(const ChartColumn *column)
-{
-    GString *names = g_string_new("");
-    for (guint k = 0; k < column->names->len; k++)
-        g_string_append_printf(names, "%s%s", k ? ", " : "", (char *)column->names->pdata[k]);
-    return g_string_free(names, FALSE);
-}
-
 /* Names that have no room are added to `key`, the caption. */
 static void add_heads(Canvas *canvas, const ChartPlan *plan, double top, GString *key)
 {
@@ -79,7 +72,7 @@ static void add_heads(Canvas *canvas, const ChartPlan *plan, double top, GString
     for (guint i = 0; i < chart->columns->len; i++) {
         const ChartColumn *column = chart_column_at(chart, i);
         g_autofree char *node = g_strdup_printf("node %lu", chart_number(chart, column->node));
-        g_autofree char *names = column->names->len ? names_of(column) : g_strdup(node);
+        g_autofree char *names = column->names->len ? layout_join(column->names, ", ", ", ") : g_strdup(node);
         double half = fmin(room, 2 * fmin(plan->x[i], plan->width - plan->x[i]));
         if (font_width(names, BIG, true) > half) {
             g_string_append_printf(key, "  Node %lu: %s.", chart_number(chart, column->node), names);

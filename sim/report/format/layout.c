@@ -130,13 +130,16 @@ void layout_paragraph(GString *out, const char *text, guint width)
     for (guint i = 0; i < lines->len; i++) g_string_append_printf(out, "%s\n", (char *)lines->pdata[i]);
 }
 
-char *layout_list(const GPtrArray *texts)
+char *layout_join(const GPtrArray *texts, const char *between, const char *before_last)
 {
     GString *out = g_string_new("");
     for (guint i = 0; i < texts->len; i++)
-        g_string_append_printf(out, "%s%s", !i ? "" : i + 1 == texts->len ? " and " : ", ", (char *)texts->pdata[i]);
+        g_string_append_printf(out, "%s%s", !i ? "" : i + 1 == texts->len ? before_last : between,
+                               (char *)texts->pdata[i]);
     return g_string_free(out, FALSE);
 }
+
+char *layout_list(const GPtrArray *texts) { return layout_join(texts, ", ", " and "); }
 
 char *layout_shell(const char *text)
 {

@@ -195,11 +195,7 @@ static char *alternatives_text(const GPtrArray *values)
         return NULL;
     if (values->len > MAX_LISTED)
         return range_words(values->pdata[0], values->pdata[values->len - 1]);
-
-    GString *text = g_string_new(values->pdata[0]);
-    for (guint i = 1; i < values->len; i++)
-        g_string_append_printf(text, "%s%s", i + 1 < values->len ? ", " : " or ", (char *)values->pdata[i]);
-    return g_string_free(text, FALSE);
+    return layout_join(values, ", ", " or ");
 }
 
 char *description_swept_values(const Description *setup, const char *section, const char *key)

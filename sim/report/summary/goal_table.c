@@ -151,8 +151,7 @@ static void explain_misses(Table *table, const Samples *samples, const Verdict *
     if (!reasons->len)
         return;
 
-    g_ptr_array_add(reasons, NULL);
-    g_autofree char *list = g_strjoinv("; ", (char **)reasons->pdata);
+    g_autofree char *list = layout_join(reasons, "; ", "; ");
     table_note(table, "", "\"%s\" is missed: %s.", goal->expect->name, list);
 }
 
