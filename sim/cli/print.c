@@ -20,6 +20,7 @@
 #include "report/stored/settings.h"
 #include "report/summary/blocks.h"
 #include "report/judge/violation.h"
+#include "scenario/ini.h"
 #include "scenario/metrics.h"
 
 char **overrides_new(const char *first, char *const *sets, const char *seed, const char *replications)
@@ -59,9 +60,9 @@ bool is_results(const char *path)
 /* True if the scenario has the [failure] section that a metric such as failure_NAME_links is about. */
 static bool has_failure_of(const Samples *samples, const char *metric)
 {
-    g_auto(GStrv) sections = settings_titles(settings_shared(samples, NULL));
-    for (char **section = sections; *section; section++) {
-        g_autofree char *prefix = g_strconcat(*section, "_", NULL);
+    const GPtrArray *sections = settings_shared(samples, NULL)->sections;
+    for (guint i = 0; i < sections->len; i++) {
+        g_autofree char *prefix = g_strconcat(((const Section *)sections->pdata[i])->title, "_", NULL);
         if (g_str_has_prefix(metric, g_strdelimit(prefix, " -", '_'))) return true;
     }
     return false;

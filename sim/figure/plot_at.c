@@ -7,6 +7,7 @@
 #include "figure/plot_roles.h"
 #include "network/network.h"
 #include "report/stored/settings.h"
+#include "scenario/ini.h"
 #include "scenario/plot_at.h"
 
 bool plot_key_lists_targets(const SweepKey *key)
@@ -130,21 +131,19 @@ GArray *plot_variants_of(Samples *samples, const PlotAsk *ask)
         return g_steal_pointer(&chosen);
 
     /* The order of the scenario as it is now, which may differ from that of the runs. */
-    g_autoptr(GHashTable) left = g_hash_table_new(g_str_hash, g_str_equal);
-    for (guint v = 0; v < samples->variants->len; v++)
-        g_hash_table_insert(left, samples->variants->pdata[v], &samples->variants->pdata[v]);
-
-    g_auto(GStrv) sections = settings_titles(settings_file(samples));
-    for (char **section = sections; *section; section++) {
-        const char *name = g_str_has_prefix(*section, "variant ") ? *section + strlen("variant ") : "";
-        void **slot = g_hash_table_lookup(left, name);
-        guint v = slot ? (guint)(slot - samples->variants->pdata) : 0;
-        if (g_hash_table_remove(left, name))
-            g_array_append_val(chosen, v);
+    g_autofree bool *is_chosen = g_new0(bool, samples->variants->len + 1);
+    g_autoptr(GPtrArray) sections = settings_sections(settings_file(samples), "variant");
+    for (guint i = 0; i < sections->len; i++) {
+        const Section *section = sections->pdata[i];
+        int found = section->name ? samples_find(samples->variants, section->name) : -1;
+        if (found >= 0) {
+            is_chosen[found] = true;
+            g_array_append_val(chosen, found);
+        }
     }
 
     for (guint v = 0; v < samples->variants->len; v++)
-        if (g_hash_table_contains(left, samples_variant(samples, v)))
+        if (!is_chosen[v])
             g_array_append_val(chosen, v);
     return g_steal_pointer(&chosen);
 }

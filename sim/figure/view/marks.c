@@ -5,6 +5,7 @@
 #include "figure/view/view.h"
 #include "report/stored/headline.h"
 #include "report/stored/settings.h"
+#include "scenario/ini.h"
 
 #define GROWTH 1.5        /* an axis grows by at most this factor to show a line that nobody has asked for */
 #define GROWTH_TO_CUT 5.0 /* the same, if the values beyond the line are left out */
@@ -94,21 +95,19 @@ static void add_deadline(const GuideBuilder *marking)
 }
 
 /* Reads an [expect] that sets a bound on the metric for all variants and sweep points. */
-static bool read_goal(const GuideBuilder *marking, const char *section, const char *metric, FrameGuide *guide)
+static bool read_goal(const GuideBuilder *marking, const Section *section, const char *metric, FrameGuide *guide)
 {
     static const char *const bounds[][2] = {
         { "ge", "at least " }, { "gt", "above " }, { "le", "at most " }, { "lt", "below " }
     };
-    const Ini *file = settings_file(marking->samples);
-    const char *of = settings_value(file, section, "metric");
-    const char *op = settings_value(file, section, "op");
-    const char *text = settings_value(file, section, "value");
+    const char *of = written_value(section, "metric");
+    const char *op = written_value(section, "op");
+    const char *text = written_value(section, "value");
 
     double value;
     Unit unit;
-    if (g_strcmp0(of, metric) != 0 || !text || !look_value(text, &value, &unit) ||
-        settings_value(file, section, "of") || settings_value(file, section, "where") ||
-        settings_value(file, section, "against"))
+    if (g_strcmp0(of, metric) != 0 || !text || !look_value(text, &value, &unit) || written_value(section, "of") ||
+        written_value(section, "where") || written_value(section, "against"))
         return false;
 
     const PlotAxis *axis = marking->axis;
@@ -129,11 +128,12 @@ static bool read_goal(const GuideBuilder *marking, const char *section, const ch
 
 static void add_goals(const GuideBuilder *marking, const char *metric)
 {
-    g_auto(GStrv) sections = settings_titles(settings_file(marking->samples));
+    g_autoptr(GPtrArray) sections = settings_sections(settings_file(marking->samples), "expect");
     g_autoptr(GArray) goals = marks_new();
-    for (char **section = sections; *section; section++) {
+    for (guint i = 0; i < sections->len; i++) {
+        const Section *section = sections->pdata[i];
         FrameGuide guide;
-        if (g_str_has_prefix(*section, "expect ") && read_goal(marking, *section, metric, &guide))
+        if (section->name && read_goal(marking, section, metric, &guide))
             g_array_append_val(goals, guide);
     }
 
@@ -166,13 +166,13 @@ static void add_automatic(const GuideBuilder *marking, const char *metric)
         add_goals(marking, metric);
 }
 
-void marks_add(GArray *guides, Samples *samples, const PlotAsk *ask, const char *metrics, const PlotAxis *axis,
+void marks_add(GArray *guides, Samples *samples, const PlotAsk *ask, const char *list, const PlotAxis *axis,
                bool vertical)
 {
     GuideBuilder marking = { guides, samples, ask, axis, vertical };
     bool automatic;
     g_autoptr(GArray) marks = written_marks(ask, &automatic);
-    g_auto(GStrv) names = parse_list(metrics);
+    g_auto(GStrv) names = parse_list(list);
 
     for (guint i = 0; i < marks->len; i++) {
         const LookMark *mark = &g_array_index(marks, LookMark, i);

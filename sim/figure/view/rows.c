@@ -3,6 +3,7 @@
 
 #include "report/summary/cell_text.h"
 #include "report/stored/settings.h"
+#include "scenario/ini.h"
 
 #include <math.h>
 #include <string.h>
@@ -255,14 +256,14 @@ PlotSheet *plot_variants(Samples *samples, const PlotAsk *ask)
 
 PlotSheet *plot_names_of_key(Samples *samples, const PlotAsk *ask, guint key)
 {
-    g_auto(GStrv) metrics = parse_list(ask->y);
+    g_auto(GStrv) names = parse_list(ask->y);
     RoleRules rules = { .x = { key },
                         .x_count = 1,
                         .x_names_rows = true,
                         .all = true,
                         .of_metrics = true,
                         .all_nodes = true,
-                        .worst_first = plot_key_lists_targets(sweep_key(samples, key)) ? *metrics : NULL };
+                        .worst_first = plot_key_lists_targets(sweep_key(samples, key)) ? *names : NULL };
     g_auto(Rows) rows = { 0 };
     return rows_begin(&rows, samples, ask, rules) ? draw_means(&rows) : NULL;
 }
@@ -275,11 +276,12 @@ static GPtrArray *sections_of(Samples *samples, const char *y)
 {
     GPtrArray *found = g_ptr_array_new_with_free_func(g_free);
     g_autofree char *start = g_strconcat(y, "[", NULL);
-    g_auto(GStrv) sections = settings_titles(settings_shared(samples, NULL)), names = plot_names(samples, "metric");
+    const GPtrArray *sections = settings_shared(samples, NULL)->sections;
+    g_auto(GStrv) names = plot_names(samples, "metric");
 
-    for (char **section = sections; *section; section++) {
-        const char *name = strchr(*section, ' ');
-        g_autofree char *metric = g_strdup_printf("%s%s]", start, name ? name + 1 : "");
+    for (guint i = 0; i < sections->len; i++) {
+        const char *name = ((const Section *)sections->pdata[i])->name;
+        g_autofree char *metric = g_strdup_printf("%s%s]", start, name ? name : "");
         bool new = samples_find(samples->metrics, metric) >= 0 && samples_find(found, metric) < 0;
         if (new)
             g_ptr_array_add(found, g_steal_pointer(&metric));

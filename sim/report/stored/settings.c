@@ -349,11 +349,3 @@ bool settings_hide_tier(const Samples *samples, const char *metric)
     const Ini *settings = kinds ? settings_shared(samples, NULL) : NULL;
     return settings && ini_has_kind(settings, "nodes") && !ini_section(settings, section_kind("nodes"), name);
 }
-
-char **settings_titles(const Ini *settings)
-{
-    char **titles = g_new0(char *, settings->sections->len + 1);
-    for (guint i = 0; i < settings->sections->len; i++)
-        titles[i] = g_strdup(((const Section *)settings->sections->pdata[i])->title);
-    return titles;
-}

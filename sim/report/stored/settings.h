@@ -40,9 +40,6 @@ GPtrArray *settings_sections(const Ini *settings, const char *kind);
  * Lists of all sets then leave it out. */
 bool settings_hide_tier(const Samples *samples, const char *metric);
 
-/* The titles of all sections.  Free them with g_strfreev(). */
-char **settings_titles(const Ini *settings);
-
 /* Reads samples->settings from samples->text and the stored values of --set, followed by `overrides` (may be NULL).
  * A second call invalidates everything that the functions above have returned. */
 void settings_load(Samples *samples, char *const *overrides);
