@@ -118,12 +118,10 @@ static void layer_begin(Canvas *canvas, const Mark *mark)
 
 static void text_draw(Canvas *canvas, const Mark *mark)
 {
-    CanvasFont font;
-    memset(&font, 0, sizeof font); /* the canvas compares fonts byte by byte */
-    font.size = mark->font.size * PEN_MM_PER_PT * CANVAS_MM;
-    font.colour = mark->colour;
-    font.halo = mark->font.halo;
-    font.anchor = mark->font.anchor;
+    CanvasFont font = { .size = mark->font.size * PEN_MM_PER_PT * CANVAS_MM,
+                        .colour = mark->colour,
+                        .halo = mark->font.halo,
+                        .anchor = mark->font.anchor };
     canvas_text(canvas, mark->a.x * CANVAS_MM, mark->a.y * CANVAS_MM + BASELINE_OFFSET * font.size, &font, mark->text);
 }
 

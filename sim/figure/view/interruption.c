@@ -4,13 +4,11 @@
 #include "figure/frame/strips.h"
 #include "figure/view/affected.h"
 #include "figure/view/formulas.h"
+#include "report/stored/final_losses.h"
 #include "report/stored/headline.h"
 #include "report/stored/latencies.h"
 #include "report/summary/cell_text.h"
 #include "report/summary/summary.h"
-
-#define LIMIT "interruption_limit_ms"
-#define FINAL_LOSS "interruption_final_loss"
 
 #define NEAR_END 0.98       /* of the x axis */
 #define AREA_TOLERANCE 0.05 /* of the interruption; an area within it is called the interruption */
@@ -109,11 +107,11 @@ static double mean_of(const Samples *samples, const PlotCell *cell, const char *
 
 static const char *final_loss_of(const Samples *samples, const PlotCell *cell)
 {
-    double loss = mean_of(samples, cell, FINAL_LOSS);
+    double loss = mean_of(samples, cell, INTERRUPTION_FINAL_LOSS);
     if (!view_is_bound(samples, cell, HEADLINE_INTERRUPTION) || !(loss > 0))
         return "";
 
-    g_autofree char *number = value_brief(loss, measure_scale(FINAL_LOSS, loss));
+    g_autofree char *number = value_brief(loss, measure_scale(INTERRUPTION_FINAL_LOSS, loss));
     return intern_taken(g_strdup_printf("%s\u00a0%% still affected", number));
 }
 
@@ -132,7 +130,7 @@ static bool has_late(const PlotCurve *curve)
 
 static const char *limit_of(const Samples *samples, const PlotCurve *curve)
 {
-    double limit = mean_of(samples, curve->cell, LIMIT);
+    double limit = mean_of(samples, curve->cell, INTERRUPTION_LIMIT);
     if (isnan(limit) || !(has_late(curve) || has_deadline(samples, curve->cell)))
         return "";
 
