@@ -3,6 +3,7 @@
 
 #include <math.h>
 
+#include "core/intern.h"
 #include "report/format/value.h"
 #include "report/outside_window.h"
 #include "report/stored/query.h"
@@ -11,16 +12,9 @@
 enum { MAX_KINDS = 40 }; /* rows of one table; no built-in combination has more */
 
 typedef struct {
-    char *layer, *kind;
-    double messages, bytes; /* sums over all runs */
+    const char *layer, *kind; /* interned */
+    double messages, bytes;   /* sums over all runs */
 } KindTotal;
-
-static void kind_total_clear(gpointer data)
-{
-    KindTotal *total = data;
-    g_free(total->layer);
-    g_free(total->kind);
-}
 
 /* Returns an array of KindTotal by descending bytes at each index point * variants + variant. */
 static GPtrArray *read_cells(const Samples *samples)
@@ -29,15 +23,13 @@ static GPtrArray *read_cells(const Samples *samples)
         "SELECT variant, point, layer, kind, total(messages), total(bytes) FROM traffic JOIN run ON run.id = "
         "traffic.run WHERE " QUERY_RUNS " GROUP BY variant, point, layer, kind ORDER BY 6 DESC, 5 DESC, layer, kind";
     GPtrArray *cells = g_ptr_array_new_with_free_func((GDestroyNotify)g_array_unref);
-    for (guint i = 0; i < row_count(samples); i++) {
+    for (guint i = 0; i < row_count(samples); i++)
         g_ptr_array_add(cells, g_array_new(FALSE, FALSE, sizeof(KindTotal)));
-        g_array_set_clear_func(cells->pdata[i], kind_total_clear);
-    }
 
     g_autoptr(sqlite3_stmt) row = query_of_runs(samples, sql, NULL);
     for (RowId id; query_next_row(samples, row, 0, &id);) {
-        KindTotal total = { table_clean(query_text(row, 2)), table_clean(query_text(row, 3)), query_number(row, 4),
-                            query_number(row, 5) };
+        KindTotal total = { intern_taken(table_clean(query_text(row, 2))),
+                            intern_taken(table_clean(query_text(row, 3))), query_number(row, 4), query_number(row, 5) };
         g_array_append_val(cells->pdata[id.point * samples->variants->len + id.variant], total);
     }
     return cells;

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "core/exhausted.h"
+#include "core/intern.h"
 #include "experiment/database/schema.h"
 #include "experiment/database/upgrade.h"
 
@@ -11,15 +12,6 @@
 typedef struct {
     const char *type, *name, *table, *sql;
 } SchemaRow;
-
-static void addition_free(gpointer data)
-{
-    Addition *addition = data;
-    g_free(addition->name);
-    g_free(addition->table);
-    g_free(addition->description);
-    g_free(addition);
-}
 
 /* True if the query, which takes two texts, returns a row. */
 static bool has_row(sqlite3 *db, const char *sql, const char *first, const char *second)
@@ -76,9 +68,9 @@ static bool is_in_schema(sqlite3 *db, sqlite3 *reference, const SchemaRow *objec
 static void add_object(GPtrArray *additions, const SchemaRow *object)
 {
     Addition addition = { .kind = ADDED_OBJECT,
-                          .name = g_strdup(object->name),
-                          .table = g_strdup(object->table),
-                          .description = g_strconcat(object->type, " ", object->name, NULL) };
+                          .name = g_intern_string(object->name),
+                          .table = g_intern_string(object->table),
+                          .description = intern_taken(g_strconcat(object->type, " ", object->name, NULL)) };
     g_ptr_array_add(additions, g_memdup2(&addition, sizeof addition));
 }
 
@@ -97,14 +89,15 @@ static void add_columns(GPtrArray *additions, sqlite3 *db, sqlite3 *reference, c
         g_hash_table_add(own_names, g_strdup(query_text(known, 0)));
 
     while (sql_next(column)) {
-        g_autofree char *lower = g_ascii_strdown(query_text(column, NAME), -1);
+        const char *name = g_intern_string(query_text(column, NAME));
+        g_autofree char *lower = g_ascii_strdown(name, -1);
         if (g_hash_table_contains(own_names, lower))
             continue;
 
         Addition addition = { .kind = sqlite3_column_int(column, IS_GENERATED) ? ADDED_GENERATED_COLUMN : ADDED_COLUMN,
-                              .name = g_strdup(query_text(column, NAME)),
-                              .table = g_strdup(table->table),
-                              .description = g_strdup_printf("column %s.%s", table->name, query_text(column, NAME)) };
+                              .name = name,
+                              .table = g_intern_string(table->table),
+                              .description = intern_taken(g_strdup_printf("column %s.%s", table->name, name)) };
         g_ptr_array_add(additions, g_memdup2(&addition, sizeof addition));
     }
 }
@@ -122,7 +115,7 @@ static sqlite3 *reference_open(void)
 
 GPtrArray *additions_find(sqlite3 *db)
 {
-    GPtrArray *additions = g_ptr_array_new_with_free_func(addition_free);
+    GPtrArray *additions = g_ptr_array_new_with_free_func(g_free);
     g_autoptr(sqlite3) reference = reference_open();
     g_autoptr(sqlite3_stmt) row =
         sql_prepare(db, "SELECT lower(type), name, lower(tbl_name), sql FROM main.sqlite_master "

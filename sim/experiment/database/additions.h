@@ -6,11 +6,12 @@
 
 typedef enum { ADDED_OBJECT, ADDED_COLUMN, ADDED_GENERATED_COLUMN } AdditionKind;
 
+/* Its texts are interned. */
 typedef struct {
     AdditionKind kind;
-    char *name;
-    char *table;       /* that it belongs to, in lower case */
-    char *description; /* for the user, such as "column run.cost" */
+    const char *name;
+    const char *table;       /* that it belongs to, in lower case */
+    const char *description; /* for the user, such as "column run.cost" */
 } Addition;
 
 /* Returns the additions (Addition *).  Free the array.  The file must have passed upgrade_check().

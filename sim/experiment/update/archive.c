@@ -263,7 +263,7 @@ void archive_note_all(const char *directory, const GPtrArray *additions)
 {
     g_autoptr(GPtrArray) lost = g_ptr_array_new();
     for (guint i = 0; i < additions->len; i++)
-        g_ptr_array_add(lost, ((const Addition *)additions->pdata[i])->description);
+        g_ptr_array_add(lost, (gpointer)((const Addition *)additions->pdata[i])->description);
     if (lost->len)
         archive_note(directory, lost);
 }

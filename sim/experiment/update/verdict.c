@@ -17,7 +17,7 @@ enum { METRICS_LISTED = 50 };
 
 /* The changes of one metric in all runs. */
 typedef struct {
-    char *name;
+    const char *name; /* interned */
     uint64_t runs;
     MetricChange largest;
     uint64_t largest_run; /* its id */
@@ -34,19 +34,13 @@ typedef struct {
     GHashTable *by_name;
 } Comparison;
 
-static void changed_metric_free(gpointer metric)
-{
-    g_free(((ChangedMetric *)metric)->name);
-    g_free(metric);
-}
-
 static Comparison comparison_new(const Plan *plan, sqlite3 *then, sqlite3 *now)
 {
     return (Comparison){ .plan = plan,
                          .then = then,
                          .now = now,
                          .earlier_row = g_new(uint64_t, numbering_groups(plan)),
-                         .metrics = g_ptr_array_new_with_free_func(changed_metric_free),
+                         .metrics = g_ptr_array_new_with_free_func(g_free),
                          .by_name = g_hash_table_new(g_str_hash, g_str_equal) };
 }
 
@@ -119,9 +113,9 @@ static void add_change(Comparison *comparison, const MetricChange *change, uint6
     ChangedMetric *metric = g_hash_table_lookup(comparison->by_name, change->name);
     if (!metric) {
         metric = g_new0(ChangedMetric, 1);
-        metric->name = g_strdup(change->name);
+        metric->name = g_intern_string(change->name);
         g_ptr_array_add(comparison->metrics, metric);
-        g_hash_table_insert(comparison->by_name, metric->name, metric);
+        g_hash_table_insert(comparison->by_name, (gpointer)metric->name, metric);
     }
 
     if (!metric->runs || size_of(change) > size_of(&metric->largest)) {
