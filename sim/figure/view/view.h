@@ -110,7 +110,7 @@ GArray *marks_new(void);
 /* True unless the scenario turns off the lines that Banyan chooses itself, and the failures. */
 bool marks_are_automatic(const PlotAsk *ask);
 
-/* Adds the lines across an axis that shows the metrics in `list`, which may be "".  A line of the scenario that an earlier
+/* Adds the lines across an axis that shows a `list` of metrics, maybe "".  A line of the scenario that an earlier
  * call has added is not added again, so call it first for the axis of the values. */
 void marks_add(GArray *guides, Samples *samples, const PlotAsk *ask, const char *list, const PlotAxis *axis,
                bool vertical);
