@@ -170,6 +170,25 @@ static bool replaces_recovery(const Draft *draft, const char *section, const Par
     return g_str_equal(key->name, "until") && value_in(draft, section, "recover-after");
 }
 
+static bool has_event(const Draft *draft)
+{
+    g_autoptr(Plan) plan = draft_plan(draft);
+    return plan && plan->scenarios[0]->has_event;
+}
+
+/* Only a written length makes a short workload beside a long one an event. */
+static bool makes_event(Draft *draft, const char *section, const Param *key, const char *value)
+{
+    if (!g_str_equal(key->name, "publications") || has_event(draft))
+        return false;
+
+    guint before = draft->sets->len;
+    draft_set(draft, "%s.%s=%s", section, key->name, value);
+    bool is_made = has_event(draft);
+    draft_undo(draft, before);
+    return is_made;
+}
+
 /* The value that a rule has derived for the key in this scenario, or else its constant default. */
 static const char *default_in(const Scenario *scenario, const char *section, const Param *key)
 {
@@ -197,7 +216,7 @@ static bool write_default(Draft *draft, const Subject *subject, const char *sect
             draft_set(draft, "network.latency=%.*s, %s = %s)", (int)strlen(call) - 1, call, key->name, value);
     } else {
         if (value_in(draft, section, key->name) || ends_spread_start(draft, subject, key) ||
-            replaces_recovery(draft, section, key))
+            replaces_recovery(draft, section, key) || makes_event(draft, section, key, value))
             return false;
         draft_set(draft, "%s.%s=%s", section, key->name, value);
     }

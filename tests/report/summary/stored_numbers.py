@@ -17,10 +17,10 @@ RUNS = "runs"
 
 # The columns of the leading tables.  "?" marks those that depend on the scenario.
 COST_COLUMNS = f"{COSTS[0]} {COSTS[1]}?"
-WHOLE_STREAM = [f"delivery_ratio {RUNS}? latency_p50_ms latency_p99_ms interruption_ms? "
+WHOLE_STREAM = [f"delivery_ratio {RUNS}? late_ratio? latency_p50_ms latency_p99_ms interruption_ms? "
                 f"{COST_COLUMNS}"]
-IN_MID_STREAM = [f"delivery_ratio_worst {RUNS}? delivery_ratio delivery_ratio_end? latency_worst_p99_ms "
-                 f"interruption_ms? {COST_COLUMNS}"]
+IN_MID_STREAM = [f"delivery_ratio_worst {RUNS}? delivery_ratio late_ratio? delivery_ratio_end? "
+                 f"latency_worst_p99_ms interruption_ms? {COST_COLUMNS}"]
 
 
 def stored_rows(directory="r"):

@@ -14,7 +14,7 @@ from pathlib import Path
 
 import tap
 from document_reader import explained_marks, figures, html_rows, latex_rows, markdown_tables
-from stored_numbers import check_screen, check_tables, match_table, screen_tables, stored_rows
+from stored_numbers import RUNS, check_screen, check_tables, match_table, screen_tables, stored_rows
 
 BANYAN = os.path.abspath(os.environ.get("BANYAN", "./banyan"))
 HERE = Path(__file__).resolve().parent
@@ -42,24 +42,29 @@ def banyan(*arguments):
     return done.stdout
 
 
+def answer_of(scenario):
+    answer = re.search(r"^answer = (.*)", Path(scenario).read_text(), re.M)
+    return answer[1].split(", ") if answer else []
+
+
 def usual_tables(screen, scenario):
-    """Returns the tables of the screen without that of `answer`, which it checks.  That one comes first, and leaves out
-    the metrics of the main table."""
+    """Returns the tables of the screen without that of `answer`, which it checks.  That one comes first, and begins
+    with the headline."""
     tables = screen_tables(screen)
-    if answer := re.search(r"^answer = (.*)", Path(scenario).read_text(), re.M):
+    if answer := answer_of(scenario):
         asked = tables.pop(0)
-        shown = check_tables(tables)
-        names = " ".join(name + "?" * (name in shown) for name in answer[1].split(", "))
+        headline = next(iter(check_tables(tables)))
+        names = " ".join([headline, f"{RUNS}?", *(name for name in answer if name != headline)])
         assert match_table(asked, names, stored_rows()), screen
     return tables
 
 
 def check_exported_tables(screen):
-    """The table that `plot` writes is the main table of the screen."""
+    """The table that `plot` writes is the first table of the screen."""
     banyan("plot", "r")
     markdown, latex = (Path(f"r/plots/summary.table.{ending}").read_text() for ending in ("md", "tex"))
     table, = markdown_tables(markdown)
-    assert table.rows == usual_tables(screen, "s.ini")[0].rows, markdown
+    assert table.rows == screen_tables(screen)[0].rows, markdown
     assert set().union(*latex_rows(latex)) == set().union(*table.rows), latex
     for text in markdown, latex:
         assert bool(re.search(r"^[\\{}]*\* ", text, re.M)) == ("*" in str(table.rows)), text
@@ -67,7 +72,8 @@ def check_exported_tables(screen):
 
 def run(scenario, *options):
     """Checks the summary, and returns the screen."""
-    text = banyan("run", scenario, "-o", "r", "-j", 1, "--fresh", *options)
+    details = ["--details"] if answer_of(scenario) else []
+    text = banyan("run", scenario, "-o", "r", "-j", 1, "--fresh", *details, *options)
     assert max(map(len, text.partition("Next:")[0].partition("\n")[2].split("\n"))) <= 80, text
     if MAIN[0] in stored_rows()[0]:
         check_tables(usual_tables(text, scenario))
