@@ -103,7 +103,7 @@ void key_routing_retry(World *world, NodeId node, NodeId failed, const Message *
 /* Returns an array with the next hop of every node on its shortest path to `to`. */
 static const NodeId *next_hops_to(World *world, NodeId to)
 {
-    if (!world->next_hops) world->next_hops = g_hash_table_new_full(NULL, NULL, NULL, g_free);
+    if (!world->next_hops) world->next_hops = world_own(world, g_hash_table_new_full(NULL, NULL, NULL, g_free));
     NodeId *next = g_hash_table_lookup(world->next_hops, GUINT_TO_POINTER(to));
     if (next) return next;
     next = g_new(NodeId, world->nodes);
@@ -121,7 +121,3 @@ NodeId node_next_hop(Node *self, NodeId of, NodeId to)
     if (world->live) return world->live->next_hop(self, of, to);
     return world->graph ? next_hops_to(world, to)[of] : to;
 }
-
-static void routing_free(World *world) { g_clear_pointer(&world->next_hops, g_hash_table_unref); }
-
-const Module module_routing = { .free_shard = routing_free, .free = routing_free };
