@@ -3,7 +3,6 @@
 #include "analysis/replay.h"
 #include "analysis/why/why_picture.h"
 #include "core/engine.h"
-#include "core/memory.h"
 #include "core/plain.h"
 #include "analysis/why/stacked_bars.h"
 #include "run_text.h"
@@ -102,8 +101,8 @@ static void a_drop_counts_by_its_time(void)
 {
     Reception reception = { .time = 10, .handed = true };
     PublicationTrace watched = { .receptions = &reception };
-    g_autoptr(GArray) drops = g_array_new(FALSE, FALSE, sizeof(DropRecord));
-    Tracer tracer = { .nodes = 1, .memory = 1000, .drops = drops };
+    g_autoptr(Owner) owner = owner_new();
+    Tracer tracer = { .owner = owner, .nodes = 1, .memory = 1000, .drops = owner_array(owner, DropRecord) };
 
     tracer_record_drop(&tracer, &watched, 0, &(DropRecord){ .first = 11, .time = 11, .cause = DROP_PARTITION });
     tracer_record_drop(&tracer, &watched, 0, &(DropRecord){ .first = 9, .time = 9, .cause = DROP_LOSS });
@@ -112,7 +111,6 @@ static void a_drop_counts_by_its_time(void)
     g_assert_nonnull(first);
     g_assert_cmpint(first->cause, ==, DROP_LOSS);
     g_assert_null(tracer_drop(&tracer, &watched, 0, first));
-    big_free(watched.drops, 1, sizeof *watched.drops);
 }
 
 static bool draws_cause(const Plan *plan, const Why *why)

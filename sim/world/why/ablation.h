@@ -24,7 +24,6 @@ typedef struct {
     /* For each publication: its receptions, or NULL if the trial has none.  NULL if they were given up to save
      * memory. */
     const Reception **paths;
-    GByteArray *findings; /* owns the receptions */
 } WhyTrial;
 
 typedef struct {
@@ -37,6 +36,7 @@ typedef struct {
 } AblationRun;
 
 typedef struct {
+    Owner *owner; /* of all parts but `real` and `evaluated` */
     WhyRun run;
     const WhyQuestion *question; /* points to `asked` or `watched` */
     WhyQuestion asked;
@@ -132,6 +132,12 @@ static inline Suspect *ablation_suspect(const Ablation *ablation, int i)
 static inline size_t ablation_words(const Ablation *ablation)
 {
     return (size_t)ablation->row_count * ablation->real->world.words + 1;
+}
+
+/* Returns an empty set of deliveries, which the ablation owns. */
+static inline uint64_t *ablation_bits_new(const Ablation *ablation)
+{
+    return owner_alloc(ablation->owner, uint64_t, ablation_words(ablation));
 }
 
 /* Returns the first word of a publication in WhyTrial.missed. */

@@ -21,9 +21,7 @@ typedef struct {
     LastRoute *last_routes; /* for each node: the last result of the search for an earlier route */
 } Attribution;
 
-Attribution attribution_new(Ablation *ablation);
-void attribution_clear(Attribution *attribution);
-G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(Attribution, attribution_clear)
+Attribution attribution_new(Ablation *ablation); /* the ablation owns its parts */
 
 /* Returns how a node relates to a publication that is watched. */
 StoryKind attribution_kind(const World *world, uint32_t publication, NodeId node);

@@ -90,7 +90,7 @@ void tracer_record_drop(Tracer *tracer, PublicationTrace *watched, NodeId to, co
     if (is_supplied(watched, to, drop->first))
         return;
     if (!watched->drops)
-        watched->drops = big_new(tracer->nodes, sizeof *watched->drops);
+        watched->drops = owner_big_new(tracer->owner, tracer->nodes, sizeof *watched->drops);
 
     uint32_t *list = &watched->drops[to];
     uint32_t *link = link_find(tracer, list, drop);

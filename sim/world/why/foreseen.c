@@ -31,7 +31,7 @@ void foreseen_add(World *world, const Hop *hop, const Message *message, int reas
 {
     Tracer *tracer = world->observers.tracer;
     if (!tracer->foreseen) {
-        tracer->foreseen = g_array_new(FALSE, FALSE, sizeof(ForeseenDrop));
+        tracer->foreseen = owner_array(tracer->owner, ForeseenDrop);
         g_array_set_clear_func(tracer->foreseen, foreseen_clear);
     }
 

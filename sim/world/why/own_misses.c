@@ -108,10 +108,8 @@ static bool causes_find(Ablation *ablation, GArray *suspects, guint most, double
         bool confirmed;
         if (!confirm(ablation, suspect->removal.edits, share, &confirmed, error))
             return false;
-        if (confirmed) {
+        if (confirmed)
             g_array_append_val(causes, suspect->cause);
-            suspect->cause = (LateCause){ 0 };
-        }
     }
     return true;
 }
@@ -119,7 +117,7 @@ static bool causes_find(Ablation *ablation, GArray *suspects, guint most, double
 static bool low_parameter_find(Ablation *ablation, double share, LowParameter *found, GError **error)
 {
     Subject protocol = subject_unnamed(ablation->scenario, "protocol");
-    g_autoptr(GArray) causes = late_causes_new();
+    g_autoptr(GArray) causes = g_array_new(FALSE, FALSE, sizeof(LateCause));
     for (size_t i = 0; i < G_N_ELEMENTS(factors) && !causes->len; i++) {
         g_autoptr(GArray) suspects = late_suspects_new();
         raised_add(&protocol, factors[i], suspects);

@@ -30,9 +30,7 @@ typedef struct {
     double *by_site_link;  /* for each of PathLinks.of_sites: the DELAY_SITE of the hops over it */
 } SlowestDetails;
 
-SlowestDetails slowest_details_new(const World *world);
-void slowest_details_clear(SlowestDetails *details);
-G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(SlowestDetails, slowest_details_clear)
+SlowestDetails slowest_details_new(const World *world); /* the world owns its arrays */
 
 /* `world` is the real run or a trial, after its last event.  Only the publications count that the question
  * is about.  The result has `all` = 0 if the run was not timed, and no parts if its hops were not.  `details` may be

@@ -57,9 +57,9 @@ int suspect_get(Suspects *all, const char *name, int cause)
     if (found != SUSPECT_NONE)
         return found;
 
-    Suspect added = { .name = g_strdup(name), .cause = cause };
+    Suspect added = { .name = g_intern_string(name), .cause = cause };
     g_array_append_val(all->list, added);
-    g_hash_table_insert(all->by_name, added.name, GUINT_TO_POINTER(all->list->len));
+    g_hash_table_insert(all->by_name, (gpointer)added.name, GUINT_TO_POINTER(all->list->len));
     return (int)all->list->len - 1;
 }
 
@@ -105,13 +105,13 @@ static void downtimes_fill(GArray *downtimes, GArray *transitions)
 }
 
 /* Every dropped copy looks up the downtimes of its nodes. */
-static void downtimes_index(Suspects *all, NodeId nodes)
+static void downtimes_index(Suspects *all, const World *world)
 {
-    all->nodes = nodes;
-    all->first_downtime = g_new(guint, (size_t)nodes + 1);
+    all->nodes = world->nodes;
+    all->first_downtime = world_new(world, guint, (size_t)world->nodes + 1);
 
     guint next = 0;
-    for (NodeId v = 0; v <= nodes; v++) {
+    for (NodeId v = 0; v <= world->nodes; v++) {
         while (next < all->downtimes->len && g_array_index(all->downtimes, Downtime, next).a < v)
             next++;
         all->first_downtime[v] = next;
@@ -203,27 +203,14 @@ static void change_read(Suspects *all, const World *world, const Change *change,
     g_array_append_val(transitions, transition);
 }
 
-static void suspect_clear(gpointer data)
-{
-    Suspect *suspect = data;
-    g_free(suspect->name);
-    g_free(suspect->title);
-    g_clear_pointer(&suspect->removal, g_array_unref);
-}
-
-GArray *suspect_array_new(void)
-{
-    GArray *suspects = g_array_new(FALSE, FALSE, sizeof(Suspect));
-    g_array_set_clear_func(suspects, suspect_clear);
-    return suspects;
-}
-
 Suspects *suspects_new(const World *world)
 {
-    Suspects *all = g_new(Suspects, 1);
-    *all = (Suspects){ suspect_array_new(), g_hash_table_new(g_str_hash, g_str_equal),
-                       g_array_new(FALSE, FALSE, sizeof(Downtime)), g_array_new(FALSE, TRUE, sizeof(int)),
-                       .of_disturbances = g_array_new(FALSE, TRUE, sizeof(int)) };
+    Suspects *all = world_new(world, Suspects, 1);
+    all->list = world_array_new(world, Suspect);
+    all->by_name = world_own(world, g_hash_table_new(g_str_hash, g_str_equal));
+    all->downtimes = world_array_new(world, Downtime);
+    all->of_partitions = world_own(world, g_array_new(FALSE, TRUE, sizeof(int)));
+    all->of_disturbances = world_own(world, g_array_new(FALSE, TRUE, sizeof(int)));
 
     for (guint i = 0; i < world->scenario->failures->len; i++) {
         g_autofree char *name = g_strconcat("failure.", ((Part *)world->scenario->failures->pdata[i])->name, NULL);
@@ -243,17 +230,6 @@ Suspects *suspects_new(const World *world)
     FOR_CHANGES (change, world)
         change_read(all, world, change, transitions);
     downtimes_fill(all->downtimes, transitions);
-    downtimes_index(all, world->nodes);
+    downtimes_index(all, world);
     return all;
-}
-
-void suspects_free(Suspects *all)
-{
-    g_array_unref(all->list);
-    g_hash_table_unref(all->by_name);
-    g_array_unref(all->downtimes);
-    g_array_unref(all->of_partitions);
-    g_array_unref(all->of_disturbances);
-    g_free(all->first_downtime);
-    g_free(all);
 }

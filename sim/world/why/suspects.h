@@ -23,12 +23,8 @@ typedef struct {
     guint *first_downtime; /* for each node `a`, and one more: where its part of `downtimes` begins */
 } Suspects;
 
-/* Reads the plan of the failures of a world that is set up. */
+/* Reads the plan of the failures of a world that is set up.  The world owns the result. */
 Suspects *suspects_new(const World *world);
-void suspects_free(Suspects *all);
-
-/* Returns an empty array of Suspect that owns their names and removals. */
-GArray *suspect_array_new(void);
 
 static inline Suspect *suspect_at(const Suspects *all, int i)
 {
