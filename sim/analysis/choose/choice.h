@@ -19,6 +19,7 @@
 #define CHOICE_SEARCH "search" /* the directory for the runs of the search */
 
 typedef struct {
+    Owner *owner; /* of the contenders and standings */
     Question *question;
     const char *metric; /* the cost */
     QuestionScale scale;

@@ -27,19 +27,6 @@ static void setup_free(gpointer data)
     g_free(setup);
 }
 
-static void contender_free(gpointer data)
-{
-    Contender *contender = data;
-    for (guint i = 0; i < contender->dimension_count; i++)
-        g_strfreev(contender->dimensions[i].values);
-    g_hash_table_unref(contender->by_picks);
-    g_hash_table_unref(contender->by_text);
-    g_free(contender->name);
-    g_free(contender);
-}
-
-G_DEFINE_AUTOPTR_CLEANUP_FUNC(Contender, contender_free)
-
 /* ---- setups ---- */
 
 static void add_edits(GArray *edits, const Ini *keys)
@@ -174,14 +161,16 @@ Setup *contender_setup(Contender *contender, const Picks *picks)
 
 /* ---- contenders ---- */
 
-static Contender *contender_new(const Question *question, const QuestionScale *scale, const char *name)
+static Contender *contender_new(Owner *owner, const Question *question, const QuestionScale *scale, const char *name)
 {
-    Contender *contender = g_new0(Contender, 1);
-    contender->name = g_strdup(name);
+    Contender *contender = owner_alloc(owner, Contender, 1);
+    contender->owner = owner;
+    contender->name = owner_take(owner, g_strdup(name));
     contender->question = question;
     contender->scale = scale;
-    contender->by_picks = g_hash_table_new_full(g_bytes_hash, g_bytes_equal, (GDestroyNotify)g_bytes_unref, NULL);
-    contender->by_text = g_hash_table_new_full(g_str_hash, g_str_equal, NULL, setup_free);
+    contender->by_picks =
+        owner_take(owner, g_hash_table_new_full(g_bytes_hash, g_bytes_equal, (GDestroyNotify)g_bytes_unref, NULL));
+    contender->by_text = owner_take(owner, g_hash_table_new_full(g_str_hash, g_str_equal, NULL, setup_free));
     return contender;
 }
 
@@ -237,7 +226,8 @@ static bool is_taken(const GPtrArray *contenders, const char *name)
 
 /* Adds a variant of the user.  A [protocol] without variants is named after its kind.  A name that is taken gets the
  * suffix "-own". */
-static void add_own(GPtrArray *contenders, const Question *question, const QuestionScale *scale, uint32_t variant)
+static void add_own(GPtrArray *contenders, const Question *question, const QuestionScale *scale, uint32_t variant,
+                    Owner *owner)
 {
     const Plan *plan = question->written;
     g_autoptr(GString) name =
@@ -245,25 +235,25 @@ static void add_own(GPtrArray *contenders, const Question *question, const Quest
     while (is_taken(contenders, name->str))
         g_string_append(name, "-own");
 
-    Contender *contender = contender_new(question, scale, name->str);
+    Contender *contender = contender_new(owner, question, scale, name->str);
     contender->variant = variant;
     g_ptr_array_add(contenders, contender);
 }
 
-GPtrArray *contenders_new(const Question *question, const QuestionScale *scale, GPtrArray *unfit)
+GPtrArray *contenders_new(const Question *question, const QuestionScale *scale, GPtrArray *unfit, Owner *owner)
 {
-    GPtrArray *contenders = g_ptr_array_new_with_free_func(contender_free);
+    GPtrArray *contenders = owner_pointers(owner);
     for (const Family *family = families; family->name; family++) {
-        g_autoptr(Contender) contender = contender_new(question, scale, family->name);
+        Contender *contender = contender_new(owner, question, scale, family->name);
         contender->family = family;
         values_add_dimensions(contender);
         if (suits_overlay(family, question) && find_starts(contender))
-            g_ptr_array_add(contenders, g_steal_pointer(&contender));
+            g_ptr_array_add(contenders, contender);
         else
             g_ptr_array_add(unfit, (gpointer)family->name);
     }
 
     for (uint32_t v = 0; question->has_own && v < question->written->variant_count; v++)
-        add_own(contenders, question, scale, v);
+        add_own(contenders, question, scale, v, owner);
     return contenders;
 }

@@ -6,6 +6,7 @@
 #pragma once
 #include "analysis/choose/families.h"
 #include "analysis/choose/scale.h"
+#include "core/owner.h"
 #include "scenario/advice.h"
 
 enum { MAX_DIMENSIONS = 32 };
@@ -38,6 +39,7 @@ typedef struct Setup {
 } Setup;
 
 typedef struct {
+    Owner *owner; /* of the contender and its parts */
     char *name;
     const Question *question;
     const QuestionScale *scale;
@@ -53,7 +55,7 @@ typedef struct {
 
 /* Returns the families and the variants of the user (Contender *).  Adds the names of the families that cannot run in
  * this scenario to `unfit`, which does not own them. */
-GPtrArray *contenders_new(const Question *question, const QuestionScale *scale, GPtrArray *unfit);
+GPtrArray *contenders_new(const Question *question, const QuestionScale *scale, GPtrArray *unfit, Owner *owner);
 
 /* Returns the setup of a setting; the contender owns it. */
 Setup *contender_setup(Contender *contender, const Picks *picks);

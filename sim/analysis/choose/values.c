@@ -130,8 +130,10 @@ static void dimension_add(Contender *contender, const FamilyKey *row)
     g_assert(contender->dimension_count < MAX_DIMENSIONS);
     uint8_t *start = &contender->start.of[contender->dimension_count];
     Dimension *dimension = &contender->dimensions[contender->dimension_count++];
-    *dimension =
-        (Dimension){ .key = row->key, .when = row->when, .values = parse_list(row->values), .optional = row->optional };
+    *dimension = (Dimension){ .key = row->key,
+                              .when = row->when,
+                              .values = owner_take(contender->owner, parse_list(row->values)),
+                              .optional = row->optional };
 
     SymbolTable units = units_of(contender->scale, 1);
     double bound = row->start ? evaluate(&units, row->start).number : -INFINITY;

@@ -8,6 +8,7 @@
  * A variation is one change of one key, such as doubling it.  "As written" means without a variation. */
 #pragma once
 #include "analysis/sensitivity/sensitivity_runs.h"
+#include "core/owner.h"
 #include "report/document/document.h"
 #include "report/judge/proof.h"
 
@@ -57,11 +58,12 @@ typedef struct Sensitivity {
     char *next;     /* the next metric of the answer, which is not watched; or NULL */
     Variations *variations;
     const char *latency_metric; /* gets a second answer from the same screening runs; NULL: none */
-    bool is_second;             /* this is such an answer, and does not own `variations` */
+    bool is_second;             /* this is such an answer */
 
     GArray *goals; /* array of Judgement, from sensitivity_judge(); the rows are those of the plan */
 
     /* sensitivity_search() sets these members. */
+    Owner *owner;            /* of them, and of the arrays of all effects */
     Reading *present;        /* the first metric of each variant as written */
     guint tested;            /* the number of changes that were tested with new seeds */
     bool ranked;             /* at least two variants differ */
@@ -109,7 +111,6 @@ Screening effect_screen(const Sensitivity *sensitivity, Runs *runs, const GArray
 /* Tests a promising effect with new seeds, and sets its verdict.  Returns false if runs are missing; call it again when
  * they are done. */
 bool effect_confirm(const Sensitivity *sensitivity, Runs *runs, const GArray *gaps, Effect *effect);
-void effect_clear(Effect *effect);
 
 /* Sets sensitivity->present and the Shifts of all found effects from the same seeds, so that a variant has one value as
  * written.  Returns false if runs are missing. */

@@ -342,12 +342,6 @@ static void add_other_shifts(const Sensitivity *sensitivity, Runs *runs, Effect 
     }
 }
 
-void effect_clear(Effect *effect)
-{
-    g_clear_pointer(&effect->gaps, g_array_unref);
-    g_clear_pointer(&effect->shifts, g_array_unref);
-}
-
 /* A statement on the order of two variants must rest on changed runs of both.  Returns true if some may be missing. */
 static bool require_gaps(Runs *runs, const Effect *effect)
 {
@@ -385,8 +379,7 @@ bool effect_confirm(const Sensitivity *sensitivity, Runs *runs, const GArray *ga
             if (!ask_all(sensitivity, runs, effect->variation, effect->seeds))
                 return false;
 
-            effect_clear(effect);
-            effect->gaps = g_array_new(FALSE, FALSE, sizeof(Gap));
+            effect->gaps = owner_array(sensitivity->owner, Gap);
             decided = judge_order(measure_is_share(sensitivity->metrics[0]), runs, gaps, effect);
         } while (require_gaps(runs, effect));
         if (!decided && !last)
@@ -395,7 +388,7 @@ bool effect_confirm(const Sensitivity *sensitivity, Runs *runs, const GArray *ga
             return true;
 
         effect->size = fabs(test.mean);
-        effect->shifts = g_array_append_val(g_array_new(FALSE, FALSE, sizeof(Shift)), shift);
+        effect->shifts = g_array_append_val(owner_array(sensitivity->owner, Shift), shift);
         add_other_shifts(sensitivity, runs, effect);
         bool plain = effect->order == ORDER_KEPT && !shift.lacking &&
                      is_proportional(effect->variation, effect->variant,

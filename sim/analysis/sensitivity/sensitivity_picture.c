@@ -4,6 +4,7 @@
 #include <math.h>
 #include <string.h>
 
+#include "core/intern.h"
 #include "figure/font.h"
 #include "figure/plot_parts.h"
 #include "report/stored/query.h"
@@ -24,7 +25,7 @@ enum { ARROWS_MOST = 8, ROWS_MOST = 100 }; /* in one group, and in all */
 /* One variant in a group of rows.  The group 0 is the scenario as written. */
 typedef struct {
     int group;
-    char *title, *order, *metric, *variant;
+    const char *title, *order, *metric, *variant;
     double before, after;
     bool before_is_bound, after_is_bound;
 } Row;
@@ -53,15 +54,6 @@ typedef struct {
     double y;                  /* top of the next row */
 } Chart;
 
-static void row_clear(gpointer data)
-{
-    Row *row = data;
-    g_free(row->title);
-    g_free(row->order);
-    g_free(row->metric);
-    g_free(row->variant);
-}
-
 static void read_rows(Chart *chart)
 {
     g_autoptr(sqlite3_stmt) row = query_new(chart->samples, rows_sql, "");
@@ -72,10 +64,10 @@ static void read_rows(Chart *chart)
             continue;
 
         Row read = { sqlite3_column_int(row, 0),
-                     font_printable(query_text(row, 1)),
-                     font_printable(query_text(row, 2)),
-                     font_printable(query_text(row, 3)),
-                     font_printable(query_text(row, 4)),
+                     intern_taken(font_printable(query_text(row, 1))),
+                     intern_taken(font_printable(query_text(row, 2))),
+                     intern_taken(font_printable(query_text(row, 3))),
+                     intern_taken(font_printable(query_text(row, 4))),
                      query_number(row, 5),
                      query_number(row, 6),
                      sqlite3_column_int(row, 8),
@@ -270,7 +262,6 @@ PlotSheet *plot_sensitivity(Samples *samples, const PlotAsk *ask)
     double paper = ask->width > 0 ? ask->width : 120, width = paper * CANVAS_MM, names = 0, words = 0;
     g_autoptr(Canvas) canvas = canvas_new(width);
     g_autoptr(GArray) rows = g_array_new(FALSE, FALSE, sizeof(Row));
-    g_array_set_clear_func(rows, row_clear);
     Chart chart = { .samples = samples, .canvas = canvas, .rows = rows, .width = width };
 
     read_rows(&chart);

@@ -10,6 +10,7 @@
 
 #include "analysis/trial_samples.h"
 #include "core/declared.h"
+#include "core/owner.h"
 #include "core/plain.h"
 #include "experiment/trials.h"
 #include "report/judge/survivor_bias.h"
@@ -38,6 +39,7 @@ typedef struct {
 } RunRequest;
 
 struct Runs {
+    Owner *owner;
     const Plan *plan;
     uint32_t point;
     const char *const *metrics;
@@ -51,38 +53,30 @@ struct Runs {
     bool has_bounds;
 };
 
-static void series_free(gpointer series)
-{
-    g_free(((Series *)series)->values.problem);
-    g_free(series);
-}
-
 Runs *runs_open(const Experiment *experiment, uint32_t point, const char *const *watched, GError **error)
 {
     unsigned workers;
     if (!experiment_workers(experiment, &workers, error))
         return NULL;
 
-    g_autoptr(Runs) runs = g_new(Runs, 1);
-    *runs = (Runs){ .plan = experiment->plan,
+    Owner *owner = owner_new();
+    g_autoptr(Runs) runs = owner_alloc(owner, Runs, 1);
+    *runs = (Runs){ .owner = owner,
+                    .plan = experiment->plan,
                     .point = point,
                     .metrics = watched,
                     .trials = trials_new(workers, experiment->progress),
-                    .series = g_hash_table_new_full(NULL, NULL, NULL, series_free),
-                    .written = g_array_new(FALSE, FALSE, sizeof(RunRequest)),
-                    .changed = g_array_new(FALSE, FALSE, sizeof(RunRequest)),
-                    .budgets = g_new0(RunBudget, experiment->plan->variant_count) };
+                    .series = owner_take(owner, g_hash_table_new(NULL, NULL)),
+                    .written = owner_array(owner, RunRequest),
+                    .changed = owner_array(owner, RunRequest),
+                    .budgets = owner_alloc(owner, RunBudget, experiment->plan->variant_count) };
     return trials_store(runs->trials, experiment->directory, error) ? g_steal_pointer(&runs) : NULL;
 }
 
 void runs_close(Runs *runs)
 {
     trials_free(runs->trials);
-    g_hash_table_unref(runs->series);
-    g_array_unref(runs->written);
-    g_array_unref(runs->changed);
-    g_free(runs->budgets);
-    g_free(runs);
+    owner_free(runs->owner);
 }
 
 void runs_expect(Runs *runs, uint64_t count)
@@ -110,7 +104,7 @@ static Series *series_of(Runs *runs, const Variation *variation, uint32_t varian
 
     Series *series = g_hash_table_lookup(runs->series, scenario);
     if (!series) {
-        series = g_new(Series, 1);
+        series = owner_alloc(runs->owner, Series, 1);
         *series = (Series){ .variation = variation, .variant = variant, .scenario = scenario };
         g_hash_table_insert(runs->series, (gpointer)scenario, series);
     }
@@ -267,7 +261,7 @@ static void trial_read(Runs *runs, RunRequest request, const Trial *trial, const
     if (request.number <= PROBE_SEEDS)
         series->digests[request.number] = digest_of(runs, trial->result);
     if (trial->problem && !values->problem)
-        values->problem = g_utf8_make_valid(trial->problem->message, -1);
+        values->problem = owner_take(runs->owner, g_utf8_make_valid(trial->problem->message, -1));
     if (!series->variation && !request.number)
         runs->budgets[series->variant] = trial_budget(trial->result ? trial->result->used : (RunBudget){ 0 });
     series->missing--;

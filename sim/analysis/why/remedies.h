@@ -45,7 +45,6 @@ typedef struct {
 
 /* Sets MissColumn.remedies of the variants with misses.  Returns false and sets *error after Ctrl-C. */
 bool remedies_try(MissTable *table, const RemedyOrder *order, GError **error);
-void remedies_free(Remedies *remedies);
 
 /* ---- remedy_candidates.c ---- */
 

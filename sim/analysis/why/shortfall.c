@@ -15,22 +15,6 @@
 
 /* ---- the stored runs ---- */
 
-static void shortfall_trial_clear(gpointer data)
-{
-    ShortfallTrial *trial = data;
-    g_array_unref(trial->removed);
-    g_free(trial->completed);
-    g_free(trial->problem);
-}
-
-static void row_clear(gpointer data)
-{
-    ShortfallRow *row = data;
-    g_ptr_array_unref(row->senders);
-    g_array_unref(row->replications);
-    g_array_unref(row->trials);
-}
-
 double shortfall_count(const Shortfall *shortfall, const ShortfallRow *row, const char *metric, const char *sender)
 {
     return account_count(shortfall->samples, row->stored, metric, sender);
@@ -60,12 +44,11 @@ static bool find_worst_point(const Shortfall *shortfall, uint32_t variant, Short
     return isfinite(lowest);
 }
 
-static void row_read(const Samples *samples, ShortfallRow *row)
+static void row_read(const Samples *samples, ShortfallRow *row, Owner *owner)
 {
-    row->senders = account_senders(samples, row->stored);
-    row->replications = g_array_new(FALSE, FALSE, sizeof(uint32_t));
-    row->trials = g_array_new(FALSE, FALSE, sizeof(ShortfallTrial));
-    g_array_set_clear_func(row->trials, shortfall_trial_clear);
+    row->senders = owner_take(owner, account_senders(samples, row->stored));
+    row->replications = owner_array(owner, uint32_t);
+    row->trials = owner_array(owner, ShortfallTrial);
 
     guint metric = (guint)samples_find(samples->metrics, ACCOUNT_PLANNED);
     const Sample *planned = samples_of(samples, row->stored, metric, &row->runs);
@@ -82,21 +65,22 @@ static void row_read(const Samples *samples, ShortfallRow *row)
 
 Shortfall *shortfall_read(const Plan *plan, const Samples *samples, uint32_t variant, uint32_t point)
 {
-    Shortfall *shortfall = g_new(Shortfall, 1);
-    *shortfall = (Shortfall){ .plan = plan,
+    Owner *owner = owner_new();
+    Shortfall *shortfall = owner_alloc(owner, Shortfall, 1);
+    *shortfall = (Shortfall){ .owner = owner,
+                              .plan = plan,
                               .samples = samples,
                               .point = point,
-                              .rows = g_array_new(FALSE, FALSE, sizeof(ShortfallRow)),
-                              .states = account_states(samples),
-                              .drops = messaging_leftovers(samples) };
-    g_array_set_clear_func(shortfall->rows, row_clear);
+                              .rows = owner_array(owner, ShortfallRow),
+                              .states = owner_take(owner, account_states(samples)),
+                              .drops = owner_take(owner, messaging_leftovers(samples)) };
 
     for (uint32_t v = 0; v < plan->variant_count; v++) {
         ShortfallRow row = { 0 };
         if ((variant != VARIANT_ALL && v != variant) || !find_worst_point(shortfall, v, &row))
             continue;
 
-        row_read(samples, &row);
+        row_read(samples, &row, owner);
         g_array_append_val(shortfall->rows, row);
     }
     return shortfall;
@@ -104,10 +88,7 @@ Shortfall *shortfall_read(const Plan *plan, const Samples *samples, uint32_t var
 
 void shortfall_free(Shortfall *shortfall)
 {
-    g_array_unref(shortfall->rows);
-    g_ptr_array_unref(shortfall->states);
-    g_ptr_array_unref(shortfall->drops);
-    g_free(shortfall);
+    owner_free(shortfall->owner);
 }
 
 /* ---- the trials ---- */
@@ -146,10 +127,10 @@ static GArray *removals_of(const Shortfall *shortfall, const ShortfallRow *row)
     return removals;
 }
 
-static ShortfallTrial *trial_add(ShortfallRow *row, const Edit *removed, guint count)
+static ShortfallTrial *trial_add(Owner *owner, ShortfallRow *row, const Edit *removed, guint count)
 {
-    ShortfallTrial trial = { .removed = g_array_new(FALSE, FALSE, sizeof(Edit)),
-                             .completed = g_new0(double, row->senders->len + 1) };
+    ShortfallTrial trial = { .removed = owner_array(owner, Edit),
+                             .completed = owner_alloc(owner, double, row->senders->len + 1) };
     g_array_append_vals(trial.removed, removed, count);
     g_array_append_val(row->trials, trial);
     return &g_array_index(row->trials, ShortfallTrial, row->trials->len - 1);
@@ -172,7 +153,7 @@ static void trials_plan(const Shortfall *shortfall, ShortfallRow *row, double af
     guint runs = (guint)fmax(fmin(row->replications->len, affordable / changes), 1);
     g_array_set_size(row->replications, runs);
 
-    double *completed = trial_add(row, NULL, 0)->completed;
+    double *completed = trial_add(shortfall->owner, row, NULL, 0)->completed;
     for (guint s = 0; s < row->senders->len; s++) {
         KnownMean share = { 0 };
         for (guint r = 0; r < runs; r++)
@@ -182,9 +163,9 @@ static void trials_plan(const Shortfall *shortfall, ShortfallRow *row, double af
     }
 
     for (guint i = 0; i < removals->len; i++)
-        (void)trial_add(row, &g_array_index(removals, Edit, i), 1);
+        (void)trial_add(shortfall->owner, row, &g_array_index(removals, Edit, i), 1);
     if (removals->len > 1)
-        (void)trial_add(row, &g_array_index(removals, Edit, 0), removals->len);
+        (void)trial_add(shortfall->owner, row, &g_array_index(removals, Edit, 0), removals->len);
 }
 
 static Edited *scenario_without(const Plan *plan, const ShortfallRow *row, const GArray *removed)
@@ -198,7 +179,7 @@ static void results_take(const ShortfallRow *row, const Trial *list, guint runs,
 {
     for (guint r = 0; r < runs && !trial->problem; r++)
         if (list[r].problem)
-            trial->problem = g_strdup(list[r].problem->message);
+            trial->problem = g_intern_string(list[r].problem->message);
 
     for (guint s = 0; s < row->senders->len; s++) {
         KnownMean share = { 0 };
@@ -215,14 +196,14 @@ static bool trial_run(const Shortfall *shortfall, const ShortfallRow *row, Short
     guint runs = row->replications->len;
     uint64_t events = (uint64_t)shortfall_count(shortfall, row, "events", NULL);
     if (!budget_forced && (double)events * runs > why_budget_left(budget, events)) {
-        trial->problem = g_strdup("too large without --force");
+        trial->problem = "too large without --force";
         return true;
     }
 
     g_autoptr(Edited) edited = scenario_without(plan, row, trial->removed);
     g_autoptr(GError) fault = NULL;
     if (!edited_check(edited, &fault)) {
-        trial->problem = g_strdup(fault->message);
+        trial->problem = g_intern_string(fault->message);
         return true;
     }
 

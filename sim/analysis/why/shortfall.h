@@ -3,14 +3,15 @@
  * the share that is completed without each failure, loss and full queue.  The shortfall is the items that are not completed. */
 #pragma once
 #include "analysis/why/miss_table.h"
+#include "core/owner.h"
 
 #define SHORTFALL_PACKETS "packets_lost"
 
 /* The same runs without some failures or losses. */
 typedef struct {
-    GArray *removed;   /* array of Edit; empty for the unchanged runs */
-    double *completed; /* the mean share of each sender; NaN if no run has one */
-    char *problem;     /* why there is no result; else NULL */
+    GArray *removed;     /* array of Edit; empty for the unchanged runs */
+    double *completed;   /* the mean share of each sender; NaN if no run has one */
+    const char *problem; /* why there is no result; else NULL */
 } ShortfallTrial;
 
 /* One variant, at the sweep point where it completes the smallest share. */
@@ -24,6 +25,7 @@ typedef struct {
 } ShortfallRow;
 
 typedef struct {
+    Owner *owner; /* of all its parts */
     const Plan *plan;
     const Samples *samples;
     uint32_t point;    /* the one that was asked for, or POINT_ALL */

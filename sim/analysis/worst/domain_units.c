@@ -31,14 +31,15 @@ static Domains *domains_of_value(const Plan *plan, uint32_t variant, uint32_t po
 }
 
 DomainUnits *domain_units_new(const Plan *plan, uint32_t variant, uint32_t point, const char *value,
-                              const RunResult *plain, const bool *can_crash, GError **error)
+                              const RunResult *plain, const bool *can_crash, Owner *owner, GError **error)
 {
     Domains *domains = domains_of_value(plan, variant, point, value, plain, error);
     if (!domains)
         return NULL;
 
-    DomainUnits *units = g_new(DomainUnits, 1);
-    *units = (DomainUnits){ domains, plain->nodes->len, g_new(NodeId, plain->nodes->len) };
+    owner_take_with(owner, domains, (GDestroyNotify)domains_free);
+    DomainUnits *units = owner_alloc(owner, DomainUnits, 1);
+    *units = (DomainUnits){ domains, plain->nodes->len, owner_alloc(owner, NodeId, plain->nodes->len) };
     g_autofree NodeId *first = g_new(NodeId, domains->count);
     memset(first, 0xff, domains->count * sizeof *first);
 
@@ -49,16 +50,6 @@ DomainUnits *domain_units_new(const Plan *plan, uint32_t variant, uint32_t point
         units->leader[v] = can_crash[v] ? *leader : v;
     }
     return units;
-}
-
-void domain_units_free(DomainUnits *units)
-{
-    if (!units)
-        return;
-
-    domains_free(units->domains);
-    g_free(units->leader);
-    g_free(units);
 }
 
 Graph *domain_units_contract(const DomainUnits *units, Graph *graph)

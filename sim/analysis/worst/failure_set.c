@@ -19,19 +19,6 @@ enum { BATCH_SIZE = 1024 }; /* the most failure sets whose results are in memory
 
 enum { ADDED_KEYS = 3 };
 
-typedef struct {
-    char *name, *at, *spots;
-    Edit keys[ADDED_KEYS];
-} AddedFailure;
-
-static void added_clear(AddedFailure *added)
-{
-    g_free(added->name);
-    g_free(added->at);
-    g_free(added->spots);
-}
-G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(AddedFailure, added_clear)
-
 /* Returns a name that no [failure] section of the scenario has. */
 static char *unused_name(const Scenario *scenario)
 {
@@ -88,7 +75,8 @@ static void append_ranges(GString *list, const Scenario *scenario, const GArray 
     }
 }
 
-static AddedFailure added_of(const SearchSpace *target, const GraphElement *spots)
+/* Returns the ADDED_KEYS keys of the section. */
+static const Edit *added_keys(const SearchSpace *target, const GraphElement *spots, Owner *owner)
 {
     GString *list = g_string_new("");
     g_autoptr(GArray) victims = target->units ? failure_set_victims(target, spots) : NULL;
@@ -101,21 +89,23 @@ static AddedFailure added_of(const SearchSpace *target, const GraphElement *spot
             g_string_append_printf(list, "-%lu", scenario_node_number(target->scenario, spots[i].b));
     }
 
-    AddedFailure added = { .name = unused_name(target->scenario), .spots = g_string_free(list, FALSE) };
-    added.at = format_duration(target->at);
-    added.keys[0] = (Edit){ "failure", added.name, "kind", target->links ? "link-cut" : "crash", false };
-    added.keys[1] = (Edit){ "failure", added.name, "at", added.at, false };
-    added.keys[2] = (Edit){ "failure", added.name, target->links ? "links" : "nodes", added.spots, false };
-    return added;
+    const char *name = owner_take(owner, unused_name(target->scenario));
+    const char *listed = owner_take(owner, g_string_free(list, FALSE));
+    Edit *keys = owner_alloc(owner, Edit, ADDED_KEYS);
+    keys[0] = (Edit){ "failure", name, "kind", target->links ? "link-cut" : "crash", false };
+    keys[1] = (Edit){ "failure", name, "at", owner_take(owner, format_duration(target->at)), false };
+    keys[2] = (Edit){ "failure", name, target->links ? "links" : "nodes", listed, false };
+    return keys;
 }
 
 char *failure_set_section(const SearchSpace *target, const GraphElement *spots)
 {
-    g_auto(AddedFailure) added = added_of(target, spots);
+    g_autoptr(Owner) owner = owner_new();
+    const Edit *keys = added_keys(target, spots, owner);
     GString *text = g_string_new("");
-    g_string_printf(text, "[failure %s]\n", added.name);
+    g_string_printf(text, "[failure %s]\n", keys->name);
     for (int i = 0; i < ADDED_KEYS; i++)
-        g_string_append_printf(text, "%s = %s\n", added.keys[i].key, added.keys[i].value);
+        g_string_append_printf(text, "%s = %s\n", keys[i].key, keys[i].value);
 
     g_auto(GStrv) domains = failure_set_domains(target, spots);
     g_autofree char *names = domains ? g_strjoinv(", ", domains) : NULL;
@@ -127,17 +117,17 @@ char *failure_set_section(const SearchSpace *target, const GraphElement *spots)
 char **failure_set_overrides(const SearchSpace *target, const GraphElement *spots)
 {
     const Plan *plan = target->plan;
-    g_auto(AddedFailure) added = added_of(target, spots);
+    g_autoptr(Owner) owner = owner_new();
+    const Edit *keys = added_keys(target, spots, owner);
     for (uint32_t i = 0; plan->scenarios[i]; i++) {
-        g_autoptr(Edited) edited =
-            plan_edit(plan, i / plan->point_count, i % plan->point_count, added.keys, ADDED_KEYS);
+        g_autoptr(Edited) edited = plan_edit(plan, i / plan->point_count, i % plan->point_count, keys, ADDED_KEYS);
         if (!edited->scenario)
             return NULL;
     }
 
     g_autoptr(GStrvBuilder) overrides = g_strv_builder_new();
     for (int i = 0; i < ADDED_KEYS; i++) {
-        g_autofree char *override = advice_override(&added.keys[i]);
+        g_autofree char *override = advice_override(&keys[i]);
         g_strv_builder_add(overrides, override);
     }
     if (target->links)
@@ -236,8 +226,9 @@ static RunResult *work(const Trial *trial, GError **error)
 {
     const FailureSetJob *job = trial->data;
     const SearchSpace *target = job->target;
-    g_auto(AddedFailure) added = added_of(target, job->spots);
-    g_autoptr(Edited) edited = plan_edit(target->plan, target->variant, target->point, added.keys, ADDED_KEYS);
+    g_autoptr(Owner) owner = owner_new();
+    const Edit *keys = added_keys(target, job->spots, owner);
+    g_autoptr(Edited) edited = plan_edit(target->plan, target->variant, target->point, keys, ADDED_KEYS);
     if (!edited_check(edited, error))
         return NULL;
 

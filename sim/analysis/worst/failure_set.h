@@ -27,7 +27,7 @@ typedef struct {
 } SearchSpace;
 
 typedef struct {
-    GraphElement *spots; /* what fails, in ascending order */
+    const GraphElement *spots; /* what fails, in ascending order */
     uint64_t
         protocol_seed; /* another seed for the protocol, loss and jitter (Recording.protocol_seed); 0 in the search */
     double ratio;      /* delivery_ratio; NaN if no node was expected to receive anything, or too large */
