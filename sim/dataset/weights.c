@@ -27,19 +27,15 @@ static void row_clear(gpointer row)
 
 bool weight_parse(Sheet *table, guint row, guint column, double *out, GError **error)
 {
-    const char *rest = "", *cell = sheet_cell(table, row, column);
+    const char *rest;
     if (!sheet_numeral(table, row, column, out, &rest, error))
         return false;
-    bool number = !isnan(*out) && (!*rest || strcmp(rest, "%") == 0);
-    if (number && (*out == 0 || (*out >= MIN_WEIGHT && *out <= MAX_WEIGHT)))
-        return true;
+    if (isnan(*out) || (*rest && strcmp(rest, "%") != 0))
+        return sheet_number(table, row, column, "weight", out, error); /* reports the cell */
 
-    if (number)
-        return sheet_fault(table, row, SIM_ERROR_RANGE, error,
-                           "the weight %g is out of range; use 0, or 1e-100 to 1e100", *out);
-    if (!*cell)
-        return sheet_fault(table, row, SIM_ERROR_SYNTAX, error, "weight missing; write a number");
-    return sheet_fault(table, row, SIM_ERROR_SYNTAX, error, "weight '%s' is not a finite number", cell);
+    return *out == 0 || (*out >= MIN_WEIGHT && *out <= MAX_WEIGHT) ||
+           sheet_fault(table, row, SIM_ERROR_RANGE, error, "the weight %g is out of range; use 0, or 1e-100 to 1e100",
+                       *out);
 }
 
 bool weight_read(Sheet *table, guint row, guint column, double *out, GError **error)

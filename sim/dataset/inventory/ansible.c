@@ -8,11 +8,6 @@
 
 enum { MAX_DEPTH = 100 }; /* of groups; the searches are recursive */
 
-void ansible_clear(Ansible *ansible)
-{
-    g_hash_table_unref(ansible->groups);
-}
-
 /* ---- groups and hosts ---- */
 
 Scope *ansible_group(Ansible *ansible, const char *name)
@@ -34,7 +29,8 @@ Scope *ansible_group(Ansible *ansible, const char *name)
 
 Ansible ansible_new(HostInventory *inventory)
 {
-    Ansible ansible = { .inventory = inventory, .groups = g_hash_table_new(g_str_hash, g_str_equal) };
+    Ansible ansible = { .inventory = inventory,
+                        .groups = owner_take(inventory->owner, g_hash_table_new(g_str_hash, g_str_equal)) };
     ansible.all = ansible_group(&ansible, "all");
     return ansible;
 }

@@ -14,8 +14,6 @@ typedef struct {
 } Ansible;
 
 Ansible ansible_new(HostInventory *inventory);
-void ansible_clear(Ansible *ansible);
-G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(Ansible, ansible_clear)
 
 /* Returns the group with this name, which it adds if it is new. */
 Scope *ansible_group(Ansible *ansible, const char *name);

@@ -198,10 +198,10 @@ static bool read_group(DocumentReader *reader, Scope *group, JsonNode *node)
     return true;
 }
 
-static bool read_groups(DocumentReader *reader, JsonNode *root)
+bool ansible_read_document(HostInventory *inventory, JsonNode *root)
 {
-    Ansible *ansible = &reader->ansible;
-    HostInventory *inventory = ansible->inventory;
+    DocumentReader reader = { .ansible = ansible_new(inventory), .hostvars = hostvars_of(root) };
+    Ansible *ansible = &reader.ansible;
 
     /* Ansible removes a port only from a key.  A list with endpoints such as a:1 and a:2 keeps them apart. */
     g_autoptr(GHashTable) known = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
@@ -210,7 +210,7 @@ static bool read_groups(DocumentReader *reader, JsonNode *root)
     g_auto(JsonMembers) groups = members_of(root);
     for (guint i = 0; i < groups.count; i++)
         if (strcmp(groups.at[i].key, "_meta") != 0 &&
-            !read_group(reader, ansible_group(ansible, groups.at[i].key), groups.at[i].value))
+            !read_group(&reader, ansible_group(ansible, groups.at[i].key), groups.at[i].value))
             return false;
     if (!ansible_rank_groups(ansible))
         return false;
@@ -221,20 +221,12 @@ static bool read_groups(DocumentReader *reader, JsonNode *root)
         return true;
     }
 
-    if (reader->skipped)
+    if (reader.skipped)
         inventory_note(inventory,
                        "%u unknown key%s skipped, as in Ansible (the first is '%s'); write variables below 'vars', and "
                        "groups below 'children'",
-                       reader->skipped, reader->skipped == 1 ? " is" : "s are", reader->first_skipped);
-    if (!reader->hostvars)
+                       reader.skipped, reader.skipped == 1 ? " is" : "s are", reader.first_skipped);
+    if (!reader.hostvars)
         ansible_note_directories(inventory);
     return ansible_finish(inventory, "under 'hosts'");
-}
-
-bool ansible_read_document(HostInventory *inventory, JsonNode *root)
-{
-    DocumentReader reader = { .ansible = ansible_new(inventory), .hostvars = hostvars_of(root) };
-    bool done = read_groups(&reader, root);
-    ansible_clear(&reader.ansible);
-    return done;
 }

@@ -225,7 +225,7 @@ static bool refuse_group(HostInventory *inventory, const char *name)
 
 bool ansible_read_ini(HostInventory *inventory)
 {
-    g_auto(Ansible) ansible = ansible_new(inventory);
+    Ansible ansible = ansible_new(inventory);
     g_autoptr(GHashTable) defined = g_hash_table_new(NULL, NULL);
     g_autoptr(GArray) lines = g_array_new(FALSE, FALSE, sizeof(unsigned));
     IniReader reader = { &ansible, ansible_group(&ansible, "ungrouped"), SECTION_HOSTS, defined, lines, false };

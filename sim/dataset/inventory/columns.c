@@ -62,8 +62,9 @@ typedef struct {
 
 typedef struct {
     HostInventory *inventory;
+    Owner *owner; /* that of the inventory */
     GArray *rows;
-    GPtrArray *fields, *families, *groups; /* own their elements; the first field is the root */
+    GPtrArray *fields, *families, *groups; /* the first field is the root */
     ScopeState *states;                    /* by Scope.index */
     GPtrArray *reached;                    /* the result of find_scopes() */
     guint visit;
@@ -86,11 +87,11 @@ static const char *keep(Builder *builder, const char *text)
 static Field *field_below(Builder *builder, Field *parent, const char *key)
 {
     if (!parent->children)
-        parent->children = g_hash_table_new(g_str_hash, g_str_equal);
+        parent->children = owner_take(builder->owner, g_hash_table_new(g_str_hash, g_str_equal));
 
     Field *field = g_hash_table_lookup(parent->children, key);
     if (!field) {
-        field = g_new(Field, 1);
+        field = owner_alloc(builder->owner, Field, 1);
         *field = (Field){ .parent = parent, .key = key, .depth = parent->depth + 1, .column = SHEET_NONE };
         g_hash_table_insert(parent->children, (char *)key, field);
         g_ptr_array_add(builder->fields, field);
@@ -186,8 +187,8 @@ static Row *row_of(Builder *builder, const Listing *listing, GHashTable *known)
     if (!number || (!listing->label && g_array_index(builder->rows, Row, number - 1).is_element)) {
         Row row = { .name = name,
                     .line = listing->line,
-                    .cells = g_array_new(FALSE, FALSE, sizeof(Cell)),
-                    .scopes = g_ptr_array_new(),
+                    .cells = owner_array(builder->owner, Cell),
+                    .scopes = owner_pointers(builder->owner),
                     .port = listing->port };
         if (row.port)
             add_own(builder, &row, "ansible_port", row.port);
@@ -238,15 +239,16 @@ static Group *group_of(Builder *builder, const Scope *scope, GHashTable *familie
 {
     Family *family = g_hash_table_lookup(families, scope->title);
     if (!family) {
-        family = g_new(Family, 1);
-        *family = (Family){ scope->title, g_hash_table_new(g_str_hash, g_str_equal), .column = SHEET_NONE };
+        family = owner_alloc(builder->owner, Family, 1);
+        *family = (Family){ scope->title, owner_take(builder->owner, g_hash_table_new(g_str_hash, g_str_equal)),
+                            .column = SHEET_NONE };
         g_hash_table_insert(families, (char *)scope->title, family);
         g_ptr_array_add(builder->families, family);
     }
 
     Group *group = g_hash_table_lookup(family->groups, scope->name);
     if (!group) {
-        group = g_new(Group, 1);
+        group = owner_alloc(builder->owner, Group, 1);
         *group = (Group){ family, keep(builder, scope->name), .column = SHEET_NONE };
         g_hash_table_insert(family->groups, (char *)scope->name, group);
         g_ptr_array_add(builder->groups, group);
@@ -258,7 +260,7 @@ static void prepare_scope(Builder *builder, const Scope *scope, GHashTable *fami
 {
     ScopeState *state = &builder->states[scope->index];
     Field *root = builder->fields->pdata[0];
-    state->cells = g_array_new(FALSE, FALSE, sizeof(Cell));
+    state->cells = owner_array(builder->owner, Cell);
     state->group = scope->title ? group_of(builder, scope, families) : NULL;
 
     g_auto(JsonMembers) own = members_of_object(scope->object);
@@ -458,7 +460,7 @@ static void add_field_column(Builder *builder, Field *field, bool is_tied, guint
     while (top->depth > 1)
         top = top->parent;
     if (!top->nested)
-        top->nested = g_array_new(FALSE, FALSE, sizeof(guint));
+        top->nested = owner_array(builder->owner, guint);
     g_array_append_val(top->nested, field->column);
 }
 
@@ -573,58 +575,25 @@ static void fill_sheet(Builder *builder, Sheet *sheet)
         sheet_note(sheet, "%s", (char *)builder->inventory->notes->pdata[i]);
 }
 
-static void field_free(void *data)
-{
-    g_clear_pointer(&((Field *)data)->children, g_hash_table_unref);
-    g_clear_pointer(&((Field *)data)->nested, g_array_unref);
-    g_free(data);
-}
-
-static void family_free(void *data)
-{
-    g_hash_table_unref(((Family *)data)->groups);
-    g_free(data);
-}
-
-static void builder_clear(Builder *builder)
-{
-    for (guint r = 0; r < builder->rows->len; r++) {
-        g_array_unref(g_array_index(builder->rows, Row, r).cells);
-        g_ptr_array_unref(g_array_index(builder->rows, Row, r).scopes);
-    }
-    for (guint i = 0; i < builder->inventory->scopes->len; i++)
-        g_clear_pointer(&builder->states[i].cells, g_array_unref);
-
-    g_array_unref(builder->rows);
-    g_ptr_array_unref(builder->fields);
-    g_ptr_array_unref(builder->families);
-    g_ptr_array_unref(builder->groups);
-    g_free(builder->states);
-    g_ptr_array_unref(builder->reached);
-    g_ptr_array_unref(builder->titles);
-    g_ptr_array_unref(builder->paths);
-    g_hash_table_unref(builder->taken);
-}
-
-G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(Builder, builder_clear)
-
 bool inventory_fill(HostInventory *inventory, Sheet *sheet)
 {
     guint64 max_cells = MIN(CELLS_BASE + CELLS_PER_BYTE * (guint64)inventory->text->size, G_MAXINT32);
-    g_auto(Builder) builder = {
+    Owner *owner = inventory->owner;
+    Builder builder = {
         .inventory = inventory,
-        .rows = g_array_new(FALSE, FALSE, sizeof(Row)),
-        .fields = g_ptr_array_new_with_free_func(field_free),
-        .families = g_ptr_array_new_with_free_func(family_free),
-        .groups = g_ptr_array_new_with_free_func(g_free),
-        .states = g_new0(ScopeState, inventory->scopes->len + 1),
-        .reached = g_ptr_array_new(),
+        .owner = owner,
+        .rows = owner_array(owner, Row),
+        .fields = owner_pointers(owner),
+        .families = owner_pointers(owner),
+        .groups = owner_pointers(owner),
+        .states = owner_alloc(owner, ScopeState, inventory->scopes->len + 1),
+        .reached = owner_pointers(owner),
         .budget = max_cells,
-        .titles = g_ptr_array_new(),
-        .paths = g_ptr_array_new_with_free_func(g_free),
-        .taken = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL),
+        .titles = owner_pointers(owner),
+        .paths = owner_take(owner, g_ptr_array_new_with_free_func(g_free)),
+        .taken = owner_take(owner, g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL)),
     };
-    g_ptr_array_add(builder.fields, g_new0(Field, 1));
+    g_ptr_array_add(builder.fields, owner_alloc(owner, Field, 1));
     if (!make_rows(&builder) || !count_members(&builder))
         return false;
 

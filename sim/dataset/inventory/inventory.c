@@ -65,25 +65,6 @@ void row_origin_clear(RowOrigin *origin)
     *origin = (RowOrigin){ 0 };
 }
 
-static void scope_free(void *data)
-{
-    Scope *scope = data;
-    g_ptr_array_unref(scope->parents);
-    g_ptr_array_unref(scope->defaults);
-    g_free(scope);
-}
-
-static void inventory_clear(HostInventory *inventory)
-{
-    g_array_unref(inventory->listings);
-    g_ptr_array_unref(inventory->scopes);
-    g_ptr_array_unref(inventory->nodes);
-    g_string_chunk_free(inventory->strings);
-    g_ptr_array_unref(inventory->notes);
-}
-
-G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(HostInventory, inventory_clear)
-
 void inventory_note(HostInventory *inventory, const char *format, ...)
 {
     g_ptr_array_add(inventory->notes, formatted_arguments(format));
@@ -91,9 +72,9 @@ void inventory_note(HostInventory *inventory, const char *format, ...)
 
 Scope *inventory_scope(HostInventory *inventory)
 {
-    Scope *scope = g_new0(Scope, 1);
-    scope->parents = g_ptr_array_new();
-    scope->defaults = g_ptr_array_new();
+    Scope *scope = owner_alloc(inventory->owner, Scope, 1);
+    scope->parents = owner_pointers(inventory->owner);
+    scope->defaults = owner_pointers(inventory->owner);
     scope->index = inventory->scopes->len;
     g_ptr_array_add(inventory->scopes, scope);
     return scope;
@@ -227,16 +208,18 @@ bool inventory_read_nodes(Sheet *sheet, RowOrigin *origin, GError **error)
     if (!text_open(text, sheet->source.path, error))
         return false;
 
-    g_auto(HostInventory) inventory = {
+    g_autoptr(Owner) owner = owner_new();
+    HostInventory inventory = {
+        .owner = owner,
         .text = text,
         .error = error,
         .origin = origin,
         .chosen = table_source_value(&sheet->source, "rows"),
-        .listings = g_array_new(FALSE, FALSE, sizeof(Listing)),
-        .scopes = g_ptr_array_new_with_free_func(scope_free),
-        .nodes = g_ptr_array_new_with_free_func((GDestroyNotify)json_node_unref),
-        .strings = g_string_chunk_new(4096),
-        .notes = g_ptr_array_new_with_free_func(g_free),
+        .listings = owner_array(owner, Listing),
+        .scopes = owner_pointers(owner),
+        .nodes = owner_take(owner, g_ptr_array_new_with_free_func((GDestroyNotify)json_node_unref)),
+        .strings = owner_take_with(owner, g_string_chunk_new(4096), (GDestroyNotify)g_string_chunk_free),
+        .notes = owner_take(owner, g_ptr_array_new_with_free_func(g_free)),
     };
     if (!inventory.chosen && node_csv_read(sheet))
         return true;

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* What the readers of inventories share. */
 #pragma once
+#include "core/owner.h"
 #include "core/table/json.h"
 #include "dataset/inventory/inventory.h"
 
@@ -28,12 +29,13 @@ typedef struct {
 } Listing;
 
 typedef struct {
+    Owner *owner; /* of all that the readers need until the table is made */
     Text *text;
     GError **error;
     RowOrigin *origin;
     const char *chosen; /* the argument `rows`; may be NULL */
     GArray *listings;   /* Listing */
-    GPtrArray *scopes;  /* owns them */
+    GPtrArray *scopes;  /* Scope */
     GPtrArray *nodes;   /* owns each JsonNode that a listing or scope refers to */
     GStringChunk *strings;
     GPtrArray *notes; /* owns them */

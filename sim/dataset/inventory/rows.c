@@ -64,20 +64,17 @@ static char *offer(const GPtrArray *places)
             g_ptr_array_add(keys, key);
     }
 
-    GString *text = g_string_new(NULL);
-    for (guint i = 0; i < MIN(keys->len, CANDIDATES_SHOWN); i++) {
+    g_autoptr(GPtrArray) entries = g_ptr_array_new_with_free_func(g_free);
+    for (guint i = 0; i < keys->len; i++) {
         const char *key = keys->pdata[i];
-        g_string_append_printf(text, "%s'%s' (%s%u)", i ? ", " : "", key, strcmp(key, TOP_KEY) ? "" : "the top level, ",
-                               GPOINTER_TO_UINT(g_hash_table_lookup(counts, key)));
+        g_ptr_array_add(entries, g_strdup_printf("'%s' (%s%u)", key, strcmp(key, TOP_KEY) ? "" : "the top level, ",
+                                                 GPOINTER_TO_UINT(g_hash_table_lookup(counts, key))));
     }
-    if (keys->len > CANDIDATES_SHOWN)
-        g_string_append_printf(text, " and %u more", keys->len - CANDIDATES_SHOWN);
 
+    g_autofree char *list = texts_listed(entries, CANDIDATES_SHOWN);
     if (keys->len == 1)
-        g_string_append_printf(text, "; to choose it, write table(FILE, rows = %s)", (char *)keys->pdata[0]);
-    else
-        g_string_append(text, "; choose one or more with table(FILE, rows = KEY KEY)");
-    return g_string_free(text, FALSE);
+        return g_strdup_printf("%s; to choose it, write table(FILE, rows = %s)", list, (char *)keys->pdata[0]);
+    return g_strconcat(list, "; choose one or more with table(FILE, rows = KEY KEY)", NULL);
 }
 
 /* Returns the candidates, preceded by the further collections within those that look like groups.  Free the array. */
