@@ -133,8 +133,7 @@ GArray *plot_variants_of(Samples *samples, const PlotAsk *ask)
     /* The order of the scenario as it is now, which may differ from that of the runs. */
     g_autofree bool *is_chosen = g_new0(bool, samples->variants->len + 1);
     g_autoptr(GPtrArray) sections = settings_sections(settings_file(samples), "variant");
-    for (guint i = 0; i < sections->len; i++) {
-        const Section *section = sections->pdata[i];
+    FOR_SECTIONS (section, sections) {
         int found = section->name ? samples_find(samples->variants, section->name) : -1;
         if (found >= 0) {
             is_chosen[found] = true;

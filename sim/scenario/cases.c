@@ -97,11 +97,9 @@ static bool concerns_any(const Section *section, GPtrArray *names)
 static void keep_case(Ini *file, const char *name, Faults *faults)
 {
     g_autoptr(GPtrArray) others = g_ptr_array_new();
-    for (guint i = 0; i < file->sections->len; i++) {
-        const Section *section = file->sections->pdata[i];
+    FOR_SECTIONS (section, file->sections)
         if (g_str_equal(section->kind, "case") && section->name && !g_str_equal(section->name, name))
             g_ptr_array_add(others, (gpointer)section->name);
-    }
 
     if (!ini_section(file, section_kind("case"), name)) {
         g_autofree char *hint = suggest_from(name, others);

@@ -51,11 +51,9 @@ static bool is_borrowed(const Section *section, const char *key)
 /* A node inherits the value of another set that it is in, or else that of the section which owns the key. */
 static const char *inherited_value(const Ini *settings, const Section *set, const char *key)
 {
-    for (guint i = 0; i < settings->sections->len; i++) {
-        const Section *other = settings->sections->pdata[i];
+    FOR_SECTIONS (other, settings->sections)
         if (other != set && other->type == set->type && section_entry(other, key))
             return NULL;
-    }
 
     Vocabulary words = { .kind = set->type };
     const char *own_key = vocabulary_enter(&words, key);

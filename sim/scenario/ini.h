@@ -44,6 +44,17 @@ typedef struct Ini {
     GHashTable *index;          /* set of the sections, found by type and name; of equal ones, the first */
 } Ini;
 
+/* Runs the next statement for each Section of an array, such as Ini.sections. */
+#define FOR_SECTIONS(section, sections) \
+    for (guint section##_at = 0, section##_once = 1; section##_once; section##_once = 0) \
+        for (const Section *section; section##_at < (sections)->len && (section = (sections)->pdata[section##_at]); \
+             section##_at++)
+
+/* Runs the next statement for each entry of a section.  The statement must not add or remove any there. */
+#define FOR_ENTRIES(entry, section) \
+    for (const Entry *entry = (const Entry *)(void *)(section)->entries->data; \
+         entry && entry < &g_array_index((section)->entries, Entry, (section)->entries->len); entry++)
+
 /* Parses a scenario file.  Reports errors and returns the lines without errors; NULL if the bytes are no text. */
 Ini *ini_parse(const char *bytes, gsize length, Faults *faults);
 

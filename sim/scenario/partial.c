@@ -17,11 +17,9 @@ static const struct {
 
 bool layer_gives(const Ini *layer, const char *title, const char *key)
 {
-    for (guint i = 0; i < layer->sections->len; i++) {
-        const Section *line = layer->sections->pdata[i];
+    FOR_SECTIONS (line, layer->sections)
         if (strcmp(line->title, title) == 0 && (!key || section_entry(line, key)))
             return true;
-    }
     return false;
 }
 

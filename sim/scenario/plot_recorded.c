@@ -78,8 +78,7 @@ void plot_check_recorded(const Plan *plan, Faults *faults)
     }
 
     const GPtrArray *sections = plan->layers->file->sections;
-    for (guint i = 0; i < sections->len; i++) {
-        const Section *section = sections->pdata[i];
+    FOR_SECTIONS (section, sections) {
         if (!section->type || section->type->params != plot_params)
             continue;
 

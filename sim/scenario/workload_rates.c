@@ -93,8 +93,7 @@ static double simultaneous_peak(const GArray *activities)
 double workloads_rate(const Scenario *scenario)
 {
     g_autoptr(GArray) activities = g_array_new(FALSE, FALSE, sizeof(Activity));
-    for (guint i = 0; i < scenario->workloads->len; i++) {
-        const Part *part = scenario->workloads->pdata[i];
+    FOR_PARTS (part, scenario->workloads) {
         const Workload *workload = (const Workload *)part->variant;
         if (!part->config)
             return NAN;
@@ -124,8 +123,7 @@ double workloads_packets_within(const Scenario *scenario, SimTime span)
 {
     g_autoptr(GArray) activities = g_array_new(FALSE, FALSE, sizeof(Activity));
     double total = 0;
-    for (guint i = 0; i < scenario->workloads->len; i++) {
-        const Part *part = scenario->workloads->pdata[i];
+    FOR_PARTS (part, scenario->workloads) {
         PublishLoad load;
         if (!part->config || !publish_load(part->variant, part->config, span, &load) || !load.publications)
             continue;

@@ -96,13 +96,10 @@ static void write_line(GString *out, const char *key, const char *value, Relocat
 
 void sections_write(GString *out, const Ini *sections, Relocation *relocation)
 {
-    for (guint i = 0; i < sections->sections->len; i++) {
-        const Section *section = sections->sections->pdata[i];
+    FOR_SECTIONS (section, sections->sections) {
         g_string_append_printf(out, "\n[%s]\n", section->title);
-        for (guint k = 0; k < section->entries->len; k++) {
-            const Entry *entry = &g_array_index(section->entries, Entry, k);
+        FOR_ENTRIES (entry, section)
             write_line(out, entry->key, entry->value, relocation);
-        }
     }
 }
 

@@ -214,8 +214,7 @@ static bool publishes_to_one_group(const Question *question, const Scenario *sce
         return false;
 
     const Group *group = scenario->groups->pdata[0];
-    for (guint w = 0; w < scenario->workloads->len; w++) {
-        const Part *workload = scenario->workloads->pdata[w];
+    FOR_PARTS (workload, scenario->workloads) {
         const Entry *target = ini_entry(question->common, "workload", workload->name, "group");
         if (!target || strcmp(target->value, group->name) != 0)
             return false;

@@ -416,8 +416,7 @@ static void add_budget(Document *document, const Tuning *tuning)
 static bool differ_in_failure(const Samples *samples)
 {
     const GPtrArray *sections = settings_shared(samples, NULL)->sections;
-    for (guint i = 0; i < sections->len; i++) {
-        const Section *section = sections->pdata[i];
+    FOR_SECTIONS (section, sections) {
         for (guint e = 0; g_str_equal(section->kind, "failure") && e < section->entries->len; e++)
             if (!g_array_index(section->entries, Entry, e).value)
                 return true;

@@ -293,8 +293,7 @@ static void add_limits(GArray *candidates, const Scenario *scenario, const char 
 static void add_standbys(GArray *candidates, const Scenario *scenario)
 {
     enum { FACTOR = 4 };
-    for (guint i = 0; i < scenario->workloads->len; i++) {
-        const Part *workload = scenario->workloads->pdata[i];
+    FOR_PARTS (workload, scenario->workloads) {
         PublishSchedule schedule;
         if (!publish_schedule(workload->variant, workload->config, &schedule))
             continue;

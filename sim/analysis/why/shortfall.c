@@ -116,10 +116,8 @@ static GArray *removals_of(const Shortfall *shortfall, const ShortfallRow *row)
 {
     const Scenario *scenario = shortfall_scenario(shortfall->plan, row);
     GArray *removals = g_array_new(FALSE, FALSE, sizeof(Edit));
-    for (guint i = 0; i < scenario->failures->len; i++) {
-        const Part *failure = scenario->failures->pdata[i];
+    FOR_PARTS (failure, scenario->failures)
         g_array_append_vals(removals, &(Edit){ .section = "failure", .name = failure->name }, 1);
-    }
 
     suspect_add_losses(scenario, removals);
     for (guint i = 0; i < scenario->models->len; i++)

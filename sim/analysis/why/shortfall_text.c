@@ -135,8 +135,7 @@ static void add_packets(Document *document, const Shortfall *shortfall, const Sh
 static void add_server_queues(Document *document, const Shortfall *shortfall, const ShortfallRow *row)
 {
     const GPtrArray *sections = shortfall_scenario(shortfall->plan, row)->models;
-    for (guint i = 0; i < sections->len; i++) {
-        const Part *section = sections->pdata[i];
+    FOR_PARTS (section, sections) {
         if (!g_str_equal(section->variant->name, "rpc"))
             continue;
 
@@ -154,8 +153,7 @@ static void add_server_queues(Document *document, const Shortfall *shortfall, co
 static void add_poison_loops(Document *document, const Shortfall *shortfall, const ShortfallRow *row)
 {
     const GPtrArray *sections = shortfall_scenario(shortfall->plan, row)->models;
-    for (guint i = 0; i < sections->len; i++) {
-        const Part *section = sections->pdata[i];
+    FOR_PARTS (section, sections) {
         double loops = shortfall_count(shortfall, row, "consumer_poison_loops", section->name);
         if (!g_str_equal(section->variant->name, "consumer") || !(loops > 0))
             continue;

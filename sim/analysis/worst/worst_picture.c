@@ -88,8 +88,7 @@ static PictureState state_of(const Picture *picture, const Worst *worst, NodeId 
 /* Returns the group of a publication if its members come and go; else NULL. */
 static const Group *changing_group(const Scenario *scenario, const PublicationRow *shown)
 {
-    for (guint i = 0; i < scenario->workloads->len; i++) {
-        const Part *workload = scenario->workloads->pdata[i];
+    FOR_PARTS (workload, scenario->workloads) {
         const Group *group = workload_group(scenario, workload);
         if (group && group_changes(group) && g_strcmp0(workload->name, shown->workload) == 0)
             return group;

@@ -11,11 +11,9 @@
 static GPtrArray *ratio_sections(const Ini *file)
 {
     GPtrArray *sections = g_ptr_array_new();
-    for (guint i = 0; i < file->sections->len; i++) {
-        const Section *section = file->sections->pdata[i];
+    FOR_SECTIONS (section, file->sections)
         if (section->name && g_str_equal(section->kind, "metric"))
             g_ptr_array_add(sections, (gpointer)section);
-    }
     return sections;
 }
 

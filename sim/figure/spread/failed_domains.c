@@ -17,11 +17,9 @@ static const char failed_nodes[] =
 Plan *plan_with_domains(Samples *samples)
 {
     const Ini *settings = settings_shared(samples, NULL);
-    for (guint i = 0; i < settings->sections->len; i++) {
-        const Section *section = settings->sections->pdata[i];
+    FOR_SECTIONS (section, settings->sections)
         if (g_str_equal(section->kind, "failure") && section_entry(section, DOMAINS_KEY))
             return stored_plan(samples, NULL);
-    }
     return NULL;
 }
 

@@ -130,8 +130,7 @@ static void add_goals(const GuideBuilder *marking, const char *metric)
 {
     g_autoptr(GPtrArray) sections = settings_sections(settings_file(marking->samples), "expect");
     g_autoptr(GArray) goals = marks_new();
-    for (guint i = 0; i < sections->len; i++) {
-        const Section *section = sections->pdata[i];
+    FOR_SECTIONS (section, sections) {
         FrameGuide guide;
         if (section->name && read_goal(marking, section, metric, &guide))
             g_array_append_val(goals, guide);

@@ -34,8 +34,7 @@ const char *study_plot_value(const Samples *samples, const char *key)
 static bool is_of_design(const Samples *samples, const char *path)
 {
     const GPtrArray *sections = settings_shared(samples, NULL)->sections;
-    for (guint i = 0; i < sections->len; i++) {
-        const Section *section = sections->pdata[i];
+    FOR_SECTIONS (section, sections) {
         g_autofree char *prefix = g_strdelimit(g_strconcat(section->title, ".", NULL), " ", '.');
         if (g_str_has_prefix(path, prefix) && section_entry(section, path + strlen(prefix)))
             return !setting_is_condition(section, path + strlen(prefix));

@@ -125,8 +125,7 @@ static bool is_tight_limit(const Param *param, const char *text)
 unsigned chance_of_keys(const RunSet *runs, const Section *section)
 {
     unsigned chance = CHANCE_NONE;
-    for (guint i = 0; i < section->entries->len; i++) {
-        const Entry *entry = &g_array_index(section->entries, Entry, i);
+    FOR_ENTRIES (entry, section) {
         const Param *param = section_param(section, entry->key);
         if (!param || value_is_default(param, entry->value))
             continue;
@@ -279,8 +278,7 @@ static bool selects_set(const char *value, const Section *set)
 /* True if a section selects the nodes of the set. */
 static bool is_used(const Ini *setting, const Section *set)
 {
-    for (guint i = 0; i < setting->sections->len; i++) {
-        const Section *section = setting->sections->pdata[i];
+    FOR_SECTIONS (section, setting->sections) {
         for (guint k = 0; section->type && section->type->affects_runs && k < section->entries->len; k++)
             if (selects_set(g_array_index(section->entries, Entry, k).value, set))
                 return true;
@@ -290,8 +288,7 @@ static bool is_used(const Ini *setting, const Section *set)
 
 static bool has_own_keys(const RunSet *runs, const Section *set)
 {
-    for (guint i = 0; i < set->entries->len; i++) {
-        const Entry *entry = &g_array_index(set->entries, Entry, i);
+    FOR_ENTRIES (entry, set) {
         const Param *param = section_param(set, entry->key);
         if (!param || (!params_find(nodes_params, entry->key) && !limit_is_far(runs, set, param, entry->value)))
             return true;
@@ -422,8 +419,7 @@ bool has_random_ties(const Ini *setting)
 bool has_queues(const RunSet *runs, const Section *section)
 {
     static const char *const processor_keys[] = { "processing", "send-processing", NULL };
-    for (guint i = 0; i < section->entries->len; i++) {
-        const Entry *entry = &g_array_index(section->entries, Entry, i);
+    FOR_ENTRIES (entry, section) {
         const Param *param = section_param(section, entry->key);
         bool takes_time = param && (param->type == PARAM_BANDWIDTH_LAW || g_strv_contains(processor_keys, param->name));
         if (takes_time && !value_is_default(param, entry->value) && !limit_is_far(runs, section, param, entry->value))
@@ -442,8 +438,7 @@ static Chance chance_of_ties(const RunSet *runs)
 
     bool has_protocol = settings_section(setting, "protocol") != NULL;
     double processes = 0;
-    for (guint i = 0; i < setting->sections->len; i++) {
-        const Section *section = setting->sections->pdata[i];
+    FOR_SECTIONS (section, setting->sections) {
         if (has_protocol && section->type && has_queues(runs, section))
             return CHANCE_PATHS;
         if (is_section(section, "process"))
@@ -555,8 +550,7 @@ unsigned chance_of_setting(const RunSet *runs)
     const Ini *setting = runs->setting;
     unsigned chance = chance_of_ties(runs);
     unsigned of_delays = CHANCE_NONE;
-    for (guint i = 0; i < setting->sections->len; i++) {
-        const Section *section = setting->sections->pdata[i];
+    FOR_SECTIONS (section, setting->sections) {
         if (section_only_delays(section))
             of_delays |= chance_of_section(runs, section);
         else

@@ -37,11 +37,9 @@ static bool is_sampled(const RunSet *runs, unsigned chance)
 
 static bool loses_all(const Ini *setting)
 {
-    for (guint i = 0; i < setting->sections->len; i++) {
-        const Section *section = setting->sections->pdata[i];
+    FOR_SECTIONS (section, setting->sections)
         if (is_section(section, "link") && section_entry(section, "loss"))
             return false;
-    }
     return value_constant(settings_value(setting, "network", "loss")) == 1;
 }
 
@@ -124,8 +122,7 @@ static Risks risks_of_runs(const RunSet *runs, const GArray *rows, unsigned chan
     bool is_near = has_deadline && !deadline_is_far(runs);
     bool keeps_spared = is_near || chance & CHANCE_CHURN;
     bool keeps_source = is_near || !has_deadline;
-    for (guint i = 0; i < runs->setting->sections->len; i++) {
-        const Section *section = runs->setting->sections->pdata[i];
+    FOR_SECTIONS (section, runs->setting->sections) {
         bool may_cut_off = is_section(section, "failure") && (!section_only_delays(section) || chance & CHANCE_EXTENT);
         keeps_spared |= loses_copies(runs, section) || (may_cut_off && chance & CHANCE_TARGETS);
         keeps_source |= may_silence_source(section);
@@ -183,8 +180,7 @@ static bool mixes_messages(const Section *section)
 static bool queues_keep_order(const Ini *setting)
 {
     const char *source = NULL;
-    for (guint i = 0; i < setting->sections->len; i++) {
-        const Section *section = setting->sections->pdata[i];
+    FOR_SECTIONS (section, setting->sections) {
         if (section->type && mixes_messages(section))
             return false;
         if (!is_section(section, "workload"))
@@ -286,11 +282,9 @@ Exposure exposure_of_runs(const RunSet *runs, const GArray *risks)
 
 static bool draws_members(const RunSet *runs)
 {
-    for (guint i = 0; i < runs->setting->sections->len; i++) {
-        const Section *section = runs->setting->sections->pdata[i];
+    FOR_SECTIONS (section, runs->setting->sections)
         if (is_section(section, "nodes") && chance_of_keys(runs, section) & CHANCE_DECIDES)
             return true;
-    }
     return false;
 }
 

@@ -96,8 +96,7 @@ static const struct {
 static double shortest_timeout(const Ini *setting, bool with_repetitions)
 {
     double shortest = INFINITY;
-    for (guint i = 0; i < setting->sections->len; i++) {
-        const Section *section = setting->sections->pdata[i];
+    FOR_SECTIONS (section, setting->sections) {
         for (size_t k = 0; k < G_N_ELEMENTS(timeouts); k++) {
             if (!is_section(section, timeouts[k].section) || (timeouts[k].only_repeats && !with_repetitions))
                 continue;

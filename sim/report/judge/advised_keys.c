@@ -84,8 +84,7 @@ static void append_section(GString *text, const Layers *layers, const GArray *va
         return;
     }
 
-    for (guint i = 0; i < layers->of_runs->len; i++) {
-        const Section *section = layers->of_runs->pdata[i];
+    FOR_SECTIONS (section, layers->of_runs) {
         if (g_str_equal(section->kind, kind))
             append_key(text, layers, variants, &(Edit){ .section = kind, .name = section->name, .key = key });
     }

@@ -94,8 +94,7 @@ static GArray *failures_of(const Description *setup)
 
     for (guint place = 0; place < setup->variants; place++) {
         g_auto(Description) own = description_of_variant(setup, place);
-        for (guint i = 0; i < own.sections->len; i++) {
-            const Section *section = own.sections->pdata[i];
+        FOR_SECTIONS (section, own.sections) {
             g_autofree char *sentence = failure_sentence(&own, section);
             if (sentence)
                 include(distinct, setup, (FailureOfVariant){ place, section->title }, sentence);
@@ -201,8 +200,7 @@ static void add_differing(Description *setup, const GArray *distinct)
     guint count = 0;
     for (guint place = 0; place < setup->variants; place++) {
         const GPtrArray *sections = variant_settings(setup, place)->sections;
-        for (guint i = 0; i < sections->len; i++) {
-            const Section *section = sections->pdata[i];
+        FOR_SECTIONS (section, sections) {
             if (!g_str_equal(section->kind, "failure") || !g_hash_table_add(titles, (gpointer)section->title))
                 continue;
 
@@ -327,8 +325,7 @@ static void add_values(Description *setup, const char *words, const char *title,
 static void add_limits(Description *setup)
 {
     guint count = 0;
-    for (guint s = 0; s < setup->sections->len; s++) {
-        const Section *section = setup->sections->pdata[s];
+    FOR_SECTIONS (section, setup->sections) {
         for (guint k = 0; k < section->entries->len; k++) {
             const char *key = g_array_index(section->entries, Entry, k).key;
             const char *name = limit_name(section, key);

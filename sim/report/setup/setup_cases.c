@@ -68,9 +68,7 @@ static void add_section(Description *own, const Section *section)
 
 void setup_add_case_keys(Description *own)
 {
-    for (guint i = 0; i < own->sections->len; i++) {
-        const Section *section = own->sections->pdata[i];
+    FOR_SECTIONS (section, own->sections)
         if (!g_str_equal(section->kind, "failure"))
             add_section(own, section);
-    }
 }

@@ -146,8 +146,7 @@ static bool is_exact_period(const Param *param, const char *text)
 /* True if a section can restart the nodes that another has crashed: it restarts nodes, but takes none down. */
 static bool has_restart_section(const Description *setup)
 {
-    for (guint i = 0; i < setup->sections->len; i++) {
-        const Section *section = setup->sections->pdata[i];
+    FOR_SECTIONS (section, setup->sections) {
         if (strcmp(section->kind, "failure") != 0)
             continue;
 
@@ -494,8 +493,7 @@ static SourceRisk source_risk(const Description *setup)
 {
     bool was_down = description_means(setup, "publications_skipped").max > 0;
     guint sections = 0, sparing = 0, exposing = 0;
-    for (guint i = 0; i < setup->sections->len; i++) {
-        const Section *section = setup->sections->pdata[i];
+    FOR_SECTIONS (section, setup->sections) {
         if (!took_nodes_down(setup, section))
             continue;
 

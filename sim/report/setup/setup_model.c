@@ -38,8 +38,7 @@ static const Variant *publishing_kind(const Description *setup, const Section *s
 static const Section *only_workload(const Description *setup)
 {
     const Section *found = NULL;
-    for (guint i = 0; i < setup->sections->len; i++) {
-        const Section *section = setup->sections->pdata[i];
+    FOR_SECTIONS (section, setup->sections) {
         if (strcmp(section->kind, "workload") != 0)
             continue;
         if (found)

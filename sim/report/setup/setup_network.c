@@ -10,8 +10,7 @@
 static bool any_is_set(const Description *setup, const char *type, const char *keys)
 {
     g_auto(GStrv) names = g_strsplit(keys, " ", -1);
-    for (guint i = 0; i < setup->sections->len; i++) {
-        const Section *section = setup->sections->pdata[i];
+    FOR_SECTIONS (section, setup->sections) {
         for (char **key = names; *key && g_str_equal(section->kind, type); key++)
             if (section_entry(section, *key) && description_values(setup, section->title, *key).text)
                 return true;

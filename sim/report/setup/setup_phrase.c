@@ -26,8 +26,7 @@ static Description description_of_rows(const Samples *samples, GArray *rows, gui
     g_autoptr(GHashTable) selected = g_hash_table_new(NULL, NULL);
     for (guint i = 0; i < rows->len; i++) {
         const GPtrArray *sections = description_settings(&setup, i)->sections;
-        for (guint s = 0; s < sections->len; s++) {
-            const Section *own = sections->pdata[s];
+        FOR_SECTIONS (own, sections) {
             Section *section = ini_section(shared, own->type, own->name);
             if (section && g_hash_table_add(selected, section))
                 g_ptr_array_add(setup.sections, section);
@@ -568,8 +567,7 @@ guint phrase_sections(Description *setup, const char *kind, const char *plural,
                       void (*describe)(Description *, const Section *))
 {
     guint count = 0;
-    for (guint i = 0; i < setup->sections->len; i++) {
-        const Section *section = setup->sections->pdata[i];
+    FOR_SECTIONS (section, setup->sections) {
         if (strcmp(section->kind, kind) != 0 || is_added_by_some(setup, section) || count++ >= MAX_SECTIONS)
             continue;
 

@@ -91,8 +91,7 @@ static void add_other_keys(GPtrArray *clauses, const Description *setup, guint v
     if (!is_described)
         g_ptr_array_insert(clauses, 0, g_strdup(own->kind));
 
-    for (guint i = 0; i < own->entries->len; i++) {
-        const Entry *entry = &g_array_index(own->entries, Entry, i);
+    FOR_ENTRIES (entry, own) {
         if (!entry->value || entry->layer == LAYER_SUPPLIED || g_hash_table_contains(told, entry->key))
             continue;
         if (is_described && written_value(merged, entry->key))
@@ -275,8 +274,7 @@ void setup_add_residents(Description *setup, const char *node)
     enum { MAX_NAMED = 3 };
     g_autoptr(GString) names = g_string_new("");
     guint count = 0;
-    for (guint i = 0; i < setup->sections->len; i++) {
-        const Section *section = setup->sections->pdata[i];
+    FOR_SECTIONS (section, setup->sections) {
         if (!section_role(section->kind))
             continue;
 

@@ -274,11 +274,9 @@ static void add_sentence(Line *line, const Section *section, const Sentence *sen
 static void add_section_keys(Line *line, Description *own, const Section *section)
 {
     g_autoptr(GPtrArray) keys = g_ptr_array_new();
-    for (guint i = 0; i < section->entries->len; i++) {
-        const Entry *entry = &g_array_index(section->entries, Entry, i);
+    FOR_ENTRIES (entry, section)
         if (is_own_key(line, section, entry))
             g_ptr_array_add(keys, (gpointer)entry->key);
-    }
     if (!keys->len)
         return;
 
@@ -295,11 +293,9 @@ static void add_section_keys(Line *line, Description *own, const Section *sectio
 static void add_differing_keys(Line *line)
 {
     g_auto(Description) own = description_of_variant(line->setup, line->variant);
-    for (guint s = 0; s < line->settings->sections->len; s++) {
-        const Section *section = line->settings->sections->pdata[s];
+    FOR_SECTIONS (section, line->settings->sections)
         if (!section_role(section->kind) && !g_str_equal(section->kind, "failure"))
             add_section_keys(line, &own, section);
-    }
 }
 
 /* True for a messaging scenario in which all hosts reach each other directly. */

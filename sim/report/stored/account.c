@@ -82,8 +82,7 @@ GPtrArray *account_senders(const Samples *samples, RowId row)
 {
     GPtrArray *senders = g_ptr_array_new();
     const GPtrArray *sections = settings_of(samples, row)->sections;
-    for (guint i = 0; i < sections->len; i++) {
-        const Section *section = sections->pdata[i];
+    FOR_SECTIONS (section, sections) {
         const char *name = item_of(section) ? g_intern_string(section->name) : NULL;
         if (name && plans_items(samples, row, name) && !g_ptr_array_find(senders, name, NULL))
             g_ptr_array_add(senders, (gpointer)name);
@@ -122,8 +121,7 @@ GPtrArray *account_consumers(const Samples *samples, RowId row)
 static const char *item_in(const Ini *settings, const char *sender)
 {
     const char *found = NULL;
-    for (guint i = 0; i < settings->sections->len; i++) {
-        const Section *section = settings->sections->pdata[i];
+    FOR_SECTIONS (section, settings->sections) {
         const char *item = !sender || g_strcmp0(section->name, sender) == 0 ? item_of(section) : NULL;
         if (item && found && !g_str_equal(item, found))
             return NULL;

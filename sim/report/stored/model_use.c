@@ -12,8 +12,7 @@
 /* `name` is NULL for any section of the model. */
 static bool has_section(const Ini *settings, const Model *model, const char *name)
 {
-    for (guint i = 0; i < settings->sections->len; i++) {
-        const Section *section = settings->sections->pdata[i];
+    FOR_SECTIONS (section, settings->sections) {
         for (const Variant *const *kind = model->sections; *kind; kind++)
             if (strcmp(section->kind, (*kind)->name) == 0 && (!name || g_strcmp0(section->name, name) == 0))
                 return true;

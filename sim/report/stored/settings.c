@@ -196,8 +196,7 @@ const Ini *settings_in_effect(const Samples *samples, RowId row)
         return merged;
 
     merged = merge(samples->settings, samples_variant(samples, row.variant), samples_point(samples, row.point));
-    for (guint s = 0; s < merged->sections->len; s++) {
-        const Section *section = merged->sections->pdata[s];
+    FOR_SECTIONS (section, merged->sections) {
         for (guint i = section->entries->len; i-- > 0;)
             if (variant_ignores(samples, row.variant, section->title, g_array_index(section->entries, Entry, i).key))
                 g_array_remove_index(section->entries, i);
@@ -243,8 +242,7 @@ const Ini *settings_file(const Samples *samples)
 
 static void clear_differences(Ini *shared, const Ini *other)
 {
-    for (guint s = 0; s < shared->sections->len; s++) {
-        const Section *section = shared->sections->pdata[s];
+    FOR_SECTIONS (section, shared->sections) {
         const Section *counterpart = ini_section(other, section->type, section->name);
         for (guint e = 0; e < section->entries->len; e++) {
             Entry *entry = &g_array_index(section->entries, Entry, e);
@@ -259,8 +257,7 @@ static void include(Ini *shared, const Ini *other, bool is_first)
 {
     clear_differences(shared, other);
 
-    for (guint s = 0; s < other->sections->len; s++) {
-        const Section *from = other->sections->pdata[s];
+    FOR_SECTIONS (from, other->sections) {
         Section *to = ini_section(shared, from->type, from->name);
         if (!to)
             to = ini_add(shared, from);

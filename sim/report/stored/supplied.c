@@ -104,14 +104,10 @@ static void add_stored_point(Groups *points, const Samples *samples, guint varia
 {
     const GPtrArray *sections = settings_of(samples, (RowId){ variant, point })->sections;
     g_autofree char *label = sweep_phrase(samples, point);
-    for (guint s = 0; s < sections->len; s++) {
-        const Section *section = sections->pdata[s];
-        for (guint i = 0; i < section->entries->len; i++) {
-            const Entry *entry = &g_array_index(section->entries, Entry, i);
+    FOR_SECTIONS (section, sections)
+        FOR_ENTRIES (entry, section)
             if (entry->layer == LAYER_SUPPLIED)
                 add_point(points, section->kind, section->name, entry, label);
-        }
-    }
 }
 
 GPtrArray *supplied_lines_of_results(const Samples *samples)

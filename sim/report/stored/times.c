@@ -370,8 +370,7 @@ void times_add_named_metrics(Samples *samples)
 {
     const Ini *file = settings_file(samples);
     add_listed_metrics(samples, settings_of_experiment(samples, "answer"));
-    for (guint i = 0; i < file->sections->len; i++) {
-        const Section *section = file->sections->pdata[i];
+    FOR_SECTIONS (section, file->sections) {
         if (g_str_equal(section->kind, "expect"))
             add_listed_metrics(samples, settings_value(file, section->title, "metric"));
         if (g_str_equal(section->kind, "plot"))

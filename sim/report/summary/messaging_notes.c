@@ -150,11 +150,9 @@ static double drops_of_publishers(const Samples *samples, RowId row)
 {
     g_autoptr(GPtrArray) sections = settings_sections(settings_of(samples, row), "zmq");
     double drops = 0;
-    for (guint i = 0; i < sections->len; i++) {
-        const Section *section = sections->pdata[i];
+    FOR_SECTIONS (section, sections)
         if (has_value(section, "type", "PUB") || has_value(section, "type", "XPUB"))
             drops += account_count(samples, row, "zmq_dropped_peer_gone", section->name);
-    }
     return drops;
 }
 

@@ -274,8 +274,7 @@ char *plan_fallbacks_json(const Plan *plan)
         if (network && g_hash_table_add(seen, g_strconcat("latency ", network->name, NULL)))
             arguments_add(all, network, plan_stored_row(plan, variant, point));
 
-        for (guint s = 0; s < setting->sections->len; s++) {
-            const Section *section = setting->sections->pdata[s];
+        FOR_SECTIONS (section, setting->sections) {
             Vocabulary words = section_vocabulary(section);
             if (g_hash_table_add(seen, g_strdup_printf("%s %p %p", section->kind, (const void *)words.variant,
                                                        (const void *)words.mesh)))

@@ -46,8 +46,7 @@ typedef enum { PACKETS_SMALL, PACKETS_LARGE, PACKETS_CODED } Packets;
 static Packets packets_of(const Scenario *scenario)
 {
     Packets packets = PACKETS_SMALL;
-    for (guint i = 0; i < scenario->workloads->len; i++) {
-        const Part *part = scenario->workloads->pdata[i];
+    FOR_PARTS (part, scenario->workloads) {
         PublishLoad load;
         if (!part->config || !publish_load(part->variant, part->config, DEFAULT_STORE_SPAN, &load))
             continue;

@@ -358,11 +358,9 @@ bool protocol_has_trait_everywhere(const Scenario *scenario, Trait trait)
 
 bool failures_have_trait(const Scenario *scenario, Trait trait)
 {
-    for (guint i = 0; i < scenario->failures->len; i++) {
-        const Part *failure = scenario->failures->pdata[i];
+    FOR_PARTS (failure, scenario->failures)
         if (failure->config && part_has_trait(scenario, failure, trait))
             return true;
-    }
     return false;
 }
 

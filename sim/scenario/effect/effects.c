@@ -236,8 +236,7 @@ static bool is_switched_off(const Section *section, const Param *param)
 static void check_keys(Findings *findings, const Subject *subject)
 {
     const Section *section = subject->section;
-    for (guint i = 0; i < section->entries->len; i++) {
-        const Entry *entry = &g_array_index(section->entries, Entry, i);
+    FOR_ENTRIES (entry, section) {
         if (check_key_of_sets(findings, subject, entry))
             continue;
 
@@ -258,8 +257,7 @@ static void check_keys(Findings *findings, const Subject *subject)
 /* Adds the groups that the keys of these sections name to the set `used`. */
 static void groups_collect(const GPtrArray *parts, GHashTable *used)
 {
-    for (guint i = 0; i < parts->len; i++) {
-        const Part *part = parts->pdata[i];
+    FOR_PARTS (part, parts) {
         for (const Param *p = part->variant->params; p && p->type; p++) {
             const void *field = (const char *)part->config + p->offset;
             char *group = NULL;
@@ -334,8 +332,7 @@ static void check_scenario(Findings *findings, const Scenario *scenario, const I
         count[t] = 0;
     }
 
-    for (guint i = 0; i < setting->sections->len; i++) {
-        const Section *section = setting->sections->pdata[i];
+    FOR_SECTIONS (section, setting->sections) {
         guint t = (guint)(section->type - types), index = count[t]++;
         Subject subject = subject_of(scenario, section, index, first[t] + index);
         check_keys(findings, &subject);

@@ -20,8 +20,7 @@ static bool forms_structure(const Scenario *scenario)
 
 static bool publishes_early(const Scenario *scenario)
 {
-    for (guint i = 0; i < scenario->workloads->len; i++) {
-        const Part *workload = scenario->workloads->pdata[i];
+    FOR_PARTS (workload, scenario->workloads) {
         PublishSchedule schedule;
         if (!publish_schedule(workload->variant, workload->config, &schedule) || schedule.first < (double)SETTLED)
             return true;

@@ -316,8 +316,7 @@ static bool is_subset(const Ini *a, const Ini *b, const Key *key)
 {
     for (guint i = 0; i < a->sections->len; i++) {
         const Section *section = a->sections->pdata[i], *other = ini_section(b, section->type, section->name);
-        for (guint k = 0; k < section->entries->len; k++) {
-            const Entry *entry = &g_array_index(section->entries, Entry, k);
+        FOR_ENTRIES (entry, section) {
             const Entry *same = other ? section_entry(other, entry->key) : NULL;
             bool is_key = strcmp(entry->key, key->name) == 0 && strcmp(section->title, key->section->title) == 0;
             if (!is_key && (!same || strcmp(same->value, entry->value) != 0))

@@ -105,8 +105,7 @@ static char *head_of_line_note(const Scenario *scenario, const Ini *setting, con
         !condition_holds(&subject, "protocol.over = datagram"))
         return NULL;
 
-    for (guint i = 0; i < scenario->workloads->len; i++) {
-        const Part *workload = scenario->workloads->pdata[i];
+    FOR_PARTS (workload, scenario->workloads) {
         PublishSchedule schedule;
         if (publish_schedule(workload->variant, workload->config, &schedule) && schedule.publications > 1 &&
             delay >= MIN_BLOCKING_DELAY * schedule.interval)
@@ -158,8 +157,7 @@ static void add_notes(Plan *plan, const GPtrArray *settings, size_t parts_offset
     g_autoptr(GHashTable) noted = g_hash_table_new(g_str_hash, g_str_equal);
     for (guint s = 0; s < settings->len; s++) {
         const GPtrArray *parts = G_STRUCT_MEMBER(GPtrArray *, plan->scenarios[s], parts_offset);
-        for (guint i = 0; i < parts->len; i++) {
-            const Part *part = parts->pdata[i];
+        FOR_PARTS (part, parts) {
             g_autofree char *note = note_of(plan->scenarios[s], settings->pdata[s], part);
             if (note && g_hash_table_add(noted, (gpointer)part->name))
                 g_ptr_array_add(plan->notes, error_text(note));

@@ -67,8 +67,7 @@ static void report_guess(const Section *section, const char *kind, Faults *fault
 
 static void search_layer(const Ini *layer, Faults *faults)
 {
-    for (guint i = 0; i < layer->sections->len; i++) {
-        const Section *section = layer->sections->pdata[i];
+    FOR_SECTIONS (section, layer->sections) {
         const Entry *kind = section_entry(section, "kind");
         if (kind)
             report_guess(section, kind->value, faults);

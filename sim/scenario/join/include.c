@@ -227,8 +227,7 @@ static char *write_text(Inclusion *inclusion, const SourceFile *scenario)
 {
     line_map_add_variant(inclusion->map, scenario->path);
     write_lines(inclusion, scenario, 1, first_title_line(scenario) - 1);
-    for (guint i = 0; i < inclusion->merged->sections->len; i++) {
-        const Section *section = inclusion->merged->sections->pdata[i];
+    FOR_SECTIONS (section, inclusion->merged->sections) {
         write_commented(inclusion, section->line);
         for (guint k = 0; k < section->entries->len; k++)
             write_commented(inclusion, entry_at(section, k)->line);

@@ -69,14 +69,12 @@ void join_note_plugin_files(const Join *join)
         if (g_str_equal(move.from, move.to))
             continue;
 
-        for (guint i = 0; i < variant->setting->sections->len; i++) {
-            const Section *section = variant->setting->sections->pdata[i];
+        FOR_SECTIONS (section, variant->setting->sections)
             if (join_section_asks_for_directory(section, move.from) && !has_moved_text(move, section))
                 faults_add(variant->file->notes, section->line, section->title, NULL,
                            "its plug-in looks for files next to the scenario, and now looks next to %s; put the "
                            "scenarios into one directory",
                            join->files[0].path);
-        }
     }
 }
 

@@ -47,8 +47,7 @@ void join_write_first_of_each(Join *join, const char *kind)
     g_autoptr(GHashTable) owners = g_hash_table_new(g_str_hash, g_str_equal); /* name of a section → its JoinFile */
     for (const JoinFile *file = join->files; file < join->files + join->file_count; file++) {
         const GPtrArray *sections = file->layers->file->sections;
-        for (guint i = 0; i < sections->len; i++) {
-            const Section *section = sections->pdata[i];
+        FOR_SECTIONS (section, sections) {
             if (!g_str_equal(section->kind, kind))
                 continue;
 

@@ -27,8 +27,7 @@ static void keep_common_starts(GPtrArray *candidates, const Ini *setting)
 {
     g_autofree guint *next = g_new0(guint, SECTION_KINDS); /* where the search for each kind goes on in the setting */
     guint kept = 0;
-    for (guint i = 0; i < candidates->len; i++) {
-        const Section *candidate = candidates->pdata[i];
+    FOR_SECTIONS (candidate, candidates) {
         guint *at = &next[candidate->type->model ? SECTION_KINDS - 1 : candidate->type - section_kinds()];
         while (*at < setting->sections->len && !have_common_order(setting->sections->pdata[*at], candidate))
             ++*at;
@@ -123,8 +122,7 @@ void join_write_shared(Join *join)
     if (scenario)
         write_shared_keys(join, scenario);
 
-    for (guint i = 0; i < join->shared->sections->len; i++) {
-        const Section *shared = join->shared->sections->pdata[i];
+    FOR_SECTIONS (shared, join->shared->sections) {
         if (shared == scenario || (!shared->name && !shared->entries->len))
             continue;
 

@@ -153,8 +153,7 @@ void note_unchecked_leaves(Plan *plan)
 /* Returns the first source of the first workload that lists its sources; NULL if there is none. */
 static const NodeId *first_source(const Scenario *scenario)
 {
-    for (guint i = 0; i < scenario->workloads->len; i++) {
-        const Part *part = scenario->workloads->pdata[i];
+    FOR_PARTS (part, scenario->workloads) {
         PublishSchedule schedule;
         if (publish_schedule(part->variant, part->config, &schedule) && schedule.sources->kind == NODES_LISTED)
             return &schedule.sources->ranges->first;

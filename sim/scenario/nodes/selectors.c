@@ -162,8 +162,7 @@ static void add_keys(GPtrArray *lines, const Scenario *scenario, const Section *
 static void add_parts(GPtrArray *lines, const Scenario *scenario, const Ini *setting, const char *kind,
                       const GPtrArray *parts)
 {
-    for (guint i = 0; i < parts->len; i++) {
-        const Part *part = parts->pdata[i];
+    FOR_PARTS (part, parts) {
         const Section *section = ini_section(setting, section_kind(kind ? kind : part->variant->name), part->name);
         add_keys(lines, scenario, section, part->variant->params, part->config);
         add_line(lines, section, NULL, match_of_failure(scenario, part).text);

@@ -265,8 +265,7 @@ static const char *series_metrics_of(const Plan *plan)
 {
     const GPtrArray *sections = plan->layers->file->sections;
     g_autoptr(GString) list = g_string_new("");
-    for (guint i = 0; i < sections->len; i++) {
-        const Section *section = sections->pdata[i];
+    FOR_SECTIONS (section, sections) {
         if (strcmp(section->kind, "plot") != 0 || g_strcmp0(written_value(section, "x"), "time") != 0)
             continue;
 

@@ -125,8 +125,7 @@ void recorded_check_named(const Plan *plan, Faults *faults)
     }
 
     const GPtrArray *sections = plan->layers->file->sections;
-    for (guint s = 0; s < sections->len; s++) {
-        const Section *section = sections->pdata[s];
+    FOR_SECTIONS (section, sections) {
         for (guint i = 0; i < section->entries->len; i++)
             if (key_names_metrics(section->kind, entry_at(section, i)->key))
                 check_entry(plan, section, entry_at(section, i), &measured, faults);

@@ -209,8 +209,7 @@ static void requests_add(GHashTable *names, const char *list)
 
 static void requests_of_sections(GHashTable *names, const Ini *ini)
 {
-    for (guint s = 0; s < ini->sections->len; s++) {
-        const Section *section = ini->sections->pdata[s];
+    FOR_SECTIONS (section, ini->sections) {
         for (guint i = 0; i < section->entries->len; i++)
             if (key_names_metrics(section->kind, entry_at(section, i)->key))
                 requests_add(names, entry_at(section, i)->value);

@@ -153,8 +153,7 @@ NodeId *core_spread(uint32_t nodes, uint32_t size, const bool *is_source, const 
 /* Returns false if only a run can tell. */
 static bool find_fixed_sources(const Scenario *scenario, bool *is_source)
 {
-    for (guint i = 0; i < scenario->workloads->len; i++) {
-        const Part *workload = scenario->workloads->pdata[i];
+    FOR_PARTS (workload, scenario->workloads) {
         PublishSchedule schedule;
         if (!publish_schedule(workload->variant, workload->config, &schedule) || !schedule.publications)
             continue;

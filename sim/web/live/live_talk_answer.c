@@ -59,8 +59,7 @@ static void add_run(JsonBuilder *json, Samples *samples, const Scenario *scenari
 {
     g_autoptr(GArray) variants = g_array_append_val(g_array_new(FALSE, FALSE, sizeof(guint)), variant);
     json_add(json, "{ name: %s, failures: [", samples_label(samples, variant));
-    for (guint i = 0; i < scenario->failures->len; i++) {
-        const Part *failure = scenario->failures->pdata[i];
+    FOR_PARTS (failure, scenario->failures) {
         g_autofree char *title = g_strconcat("failure ", failure->name, NULL);
         g_autofree char *words = setup_failure_name(samples, variants, NULL, title);
         const char *target = settings_value(settings_shared(samples, variants), title, "target");

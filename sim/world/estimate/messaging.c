@@ -74,10 +74,8 @@ static double least_duration(const Part *part, const char *key, double unknown)
 static double first_failure(const Scenario *scenario)
 {
     double first = INFINITY;
-    for (guint i = 0; i < scenario->failures->len; i++) {
-        const Part *failure = scenario->failures->pdata[i];
+    FOR_PARTS (failure, scenario->failures)
         first = fmin(first, model_part_is(failure, "arrivals") ? 0 : least_duration(failure, "at", 0));
-    }
     return first;
 }
 
@@ -85,8 +83,7 @@ static double first_failure(const Scenario *scenario)
 static double longest_failure(const Scenario *scenario, double end)
 {
     double longest = 0;
-    for (guint i = 0; i < scenario->failures->len; i++) {
-        const Part *failure = scenario->failures->pdata[i];
+    FOR_PARTS (failure, scenario->failures) {
         double at = estimate_value(failure, "at"), until = estimate_value(failure, "until");
         double length = (until > 0 ? fmin(until, end) : end) - at;
         double recovery = estimate_value(failure, "recover-after");
@@ -116,8 +113,7 @@ static Context context_of(const ModelIndex *index, const RunSize *run)
         context.certain_latency = lowest_latency(scenario);
     }
 
-    for (guint i = 0; i < scenario->models->len; i++) {
-        const Part *part = scenario->models->pdata[i];
+    FOR_PARTS (part, scenario->models) {
         double processes = model_index_processes(index, part, "processes").count;
         if (model_part_is(part, "zmq") && holds(&context, part, "type = SUB|XSUB"))
             context.subscribers += processes;
@@ -489,8 +485,7 @@ double messaging_seconds(const Scenario *scenario, const RunSize *run)
     Context context = context_of(&index, run);
 
     double seconds = 0, routed = 0;
-    for (guint i = 0; i < scenario->models->len; i++) {
-        const Part *part = scenario->models->pdata[i];
+    FOR_PARTS (part, scenario->models) {
         Processes processes = model_index_processes(&index, part, "processes");
         Work work = work_of(&context, part, &processes);
 
@@ -511,8 +506,7 @@ double messaging_bytes(const Scenario *scenario, const RunSize *run, Burden *lar
     context.end = fmin(context.end, first_failure(scenario));
 
     double bytes = 0;
-    for (guint i = 0; i < scenario->models->len; i++) {
-        const Part *part = scenario->models->pdata[i];
+    FOR_PARTS (part, scenario->models) {
         Processes processes = model_index_processes(&index, part, "processes");
         bytes += burden_keep(largest, work_of(&context, part, &processes).memory);
     }

@@ -74,13 +74,10 @@ static void remark_sections(World *world)
     for (guint i = 0; i < scenario->workloads->len; i++)
         remark_keys(world, "workload", scenario->workloads->pdata[i], false);
 
-    for (guint i = 0; i < scenario->models->len; i++) {
-        const Part *model = scenario->models->pdata[i];
+    FOR_PARTS (model, scenario->models)
         remark_keys(world, model->variant->name, model, false);
-    }
 
-    for (guint i = 0; i < scenario->failures->len; i++) {
-        const Part *failure = scenario->failures->pdata[i];
+    FOR_PARTS (failure, scenario->failures) {
         const char *target = ((const Failure *)failure->variant)->target;
         remark_keys(world, "failure", failure, !g_strcmp0(target, FAILURE_HOST) || !g_strcmp0(target, FAILURE_LINK));
     }

@@ -135,8 +135,7 @@ void late_written_add(const Ablation *ablation, const char *kind, GArray *suspec
     g_autoptr(Edited) written = written_new(ablation);
     Subject subject = subject_unnamed(ablation->scenario, kind);
 
-    for (guint i = 0; i < written->setting->sections->len; i++) {
-        const Section *section = written->setting->sections->pdata[i];
+    FOR_SECTIONS (section, written->setting->sections) {
         for (guint k = 0; g_str_equal(section->kind, kind) && k < section->entries->len; k++) {
             const char *key = g_array_index(section->entries, Entry, k).key;
             if (has_default(&subject, key))
@@ -148,8 +147,7 @@ void late_written_add(const Ablation *ablation, const char *kind, GArray *suspec
 void late_sets_add(const Ablation *ablation, GArray *suspects)
 {
     g_autoptr(Edited) written = written_new(ablation);
-    for (guint i = 0; i < written->setting->sections->len; i++) {
-        const Section *set = written->setting->sections->pdata[i];
+    FOR_SECTIONS (set, written->setting->sections) {
         for (guint k = 0; section_borrows(set->type) && k < set->entries->len; k++) {
             const char *key = g_array_index(set->entries, Entry, k).key;
             if (!params_find(set->type->params, key))

@@ -125,14 +125,11 @@ char *memo_settings(const Edited *edited, uint64_t seed)
     GString *text = g_string_new("");
     g_string_printf(text, "seed %" PRIu64 ", drain %" G_GINT64_FORMAT "\n", seed, scenario->settings.drain);
 
-    for (guint i = 0; i < edited->setting->sections->len; i++) {
-        const Section *section = edited->setting->sections->pdata[i];
+    FOR_SECTIONS (section, edited->setting->sections) {
         if (section->name) /* the order of named sections matters */
             g_string_append_printf(text, "[%s]\n", section->title);
-        for (guint k = 0; k < section->entries->len; k++) {
-            const Entry *entry = &g_array_index(section->entries, Entry, k);
+        FOR_ENTRIES (entry, section)
             setting_add(values, section->kind, section->name, entry->key, entry->value);
-        }
     }
 
     for (guint i = 0; i < scenario->supplied->len; i++) {

@@ -16,8 +16,7 @@ typedef struct {
 
 static bool has_random_sources(const Scenario *scenario)
 {
-    for (guint i = 0; i < scenario->workloads->len; i++) {
-        const Part *workload = scenario->workloads->pdata[i];
+    FOR_PARTS (workload, scenario->workloads) {
         for (const Param *param = workload->variant->params; param && param->type; param++) {
             const Nodes *nodes = param->type == PARAM_NODES ? G_STRUCT_MEMBER_P(workload->config, param->offset) : NULL;
             if (nodes && (nodes->kind == NODES_RANDOM || nodes->kind == NODES_EACH))
