@@ -123,7 +123,8 @@ def files_of_the_user():
     write("r/plots/mine.svg", "")
     text("run", "r/chosen.ini", "-o", results, "--replications", 12)
     banyan("choose", "moved/q.ini", "-o", results, "--set=scenario.deadline=1ms")
-    equal([file.read_text() for file in results.glob("*.ini")], [edited], "an edited chosen.ini is kept")
+    equal([file.read_text() for file in results.glob("earlier/*/*.ini")], [edited],
+          "an edited chosen.ini is kept with its runs")
     equal([query(kept.parent)("SELECT count(DISTINCT replication) FROM run")
            for kept in results.glob("earlier/*/results.db")], [[(12,)]], "added runs are kept")
     equal([file.name for file in results.glob("plots/*.svg")], ["mine.svg"], "stale figures are removed")
