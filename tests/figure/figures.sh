@@ -22,7 +22,7 @@ draws() {
     if [ -n "$slow" ]; then shipped "$1" --replications 1; else shipped_briefly "$1"; fi || { cp "$ran/err" "$work/messages"; return 1; }
     rm -rf "$work/r" && cp -r "$ran/r" "$work/r"
     LC_ALL=C "$banyan" plot "$work/r" >"$work/list" 2>"$work/messages" || return 1
-    sed '/^Figures in/,/^Each has its caption/d; /summary\.table\./d' "$work/messages" | grep -q . && return 1
+    sed '/^Figures in/,/^Each has its caption/d; /\.table\.tex/d' "$work/messages" | grep -q . && return 1
     grep -q . "$work/list" || { echo 'no figure' >"$work/messages"; return 1; }
     grep -- '-2\.svg$' "$work/list" >"$work/messages" && return 1      # the second figure of the same metric
     tr '\n' '\0' <"$work/list" | xargs -0 "$here/texts" >"$work/messages" 2>&1 || return 1

@@ -68,7 +68,7 @@ readable() {
     "$banyan" run s.ini -j 1 --format none && "$banyan" plot s.ini > list 2> said || return 1
     # The overlay has room for 8 variants, and says so.
     [ "$1" -le 8 ] || grep -q "overlay: Only the first 8 of $1 variants" said || return 1
-    ! sed '/^Figures in/,/^Each has its caption/d; /summary\.table\./d; /the stream ends less than/d' said | grep -v 'overlay: Only the first 8 of' && xargs "$texts" < list && ! xargs grep -l '…' < list || return 1
+    ! sed '/^Figures in/,/^Each has its caption/d; /\.table\.tex/d; /the stream ends less than/d' said | grep -v 'overlay: Only the first 8 of' && xargs "$texts" < list && ! xargs grep -l '…' < list || return 1
     for ((v = 1; v <= $1; v++)); do
         [ "$v" != 9 ] || sed -i '/overlay/d' list
         xargs grep -L "v${v}q" < list | sed "s/\$/ lacks variant $v/" | grep . && return 1
