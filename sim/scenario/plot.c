@@ -110,6 +110,31 @@ static bool draws_y(const Config *plot)
     return !function && g_strcmp0(plot->x, "overlay") != 0 && g_strcmp0(plot->x, "sequence") != 0;
 }
 
+/* True if `x` is the variant, the section, the depth or one swept key. */
+static bool has_rows(const Config *plot)
+{
+    const char *x = plot->x ? plot->x : "variant";
+    return draws_y(plot) && !g_str_equal(x, "time") && !g_str_equal(x, "difference") && !strchr(x, ',') &&
+           !metric_find(x);
+}
+
+/* Metrics with several axes get the layout of the summary, which also draws those that have no value for a set. */
+static bool is_like_summary(const Config *plot)
+{
+    if (!has_rows(plot) || plot->bars || g_strcmp0(plot->x, "section") == 0 || g_strcmp0(plot->x, "depth") == 0)
+        return false;
+
+    guint misses = look_misses(plot->y);
+    const MetricName *first = metric_find(plot->names[0]);
+    for (guint i = 1; plot->names[i]; i++) {
+        const MetricName *other = metric_find(plot->names[i]);
+        if (!first || !other || !g_str_equal(first->unit, other->unit) ||
+            g_strcmp0(metric_per(first), metric_per(other)) != 0 || (misses & 1) != (misses >> MIN(i, 31) & 1))
+            return true;
+    }
+    return false;
+}
+
 /* Checks that runs have the values of a metric that the figure needs: over time, for sets, or for sections. */
 static void check_values(const Keys *keys, const char *key, const Config *plot, const char *name)
 {
@@ -122,7 +147,7 @@ static void check_values(const Keys *keys, const char *key, const Config *plot, 
 
     if (no_series)
         keys_fault(keys, key, "%s", no_series);
-    else if (needs_sets && !has_sets && !(in_time && quantity_is_of_interruption(name)))
+    else if (needs_sets && !has_sets && !(in_time && quantity_is_of_interruption(name)) && !is_like_summary(plot))
         keys_fault(keys, key, "'%s' has no value for each set of nodes; remove 'sets', or use another metric", name);
     else if (g_strcmp0(plot->x, "section") == 0 && strchr(name, '['))
         keys_fault(keys, key, "x = section shows all parts of a metric; remove the brackets from '%s'", name);
@@ -152,10 +177,8 @@ static void check_y(const Keys *keys, const Config *plot)
             if (g_str_equal(names[k], names[i]) && (misses >> k & 1) == of_misses)
                 keys_fault(keys, "y", "'%s' is listed twice; remove one", names[i]);
     }
-    bool no_rows = drawing || in_time || (plot->x && (strchr(plot->x, ',') || metric_find(plot->x))) ||
-                   g_strcmp0(plot->x, "difference") == 0;
     if (!count || count > MOST) keys_fault(keys, "y", "%u metrics are listed; use 1 to %d", count, MOST);
-    else if (plot->bars && no_rows)
+    else if (plot->bars && !has_rows(plot))
         keys_conflict(keys, "x", keys, "y", "bars need variant, section or one key of [sweep] as 'x'; remove 'x'");
     else if (count > 1 && drawing) keys_fault(keys, "y", "a list has no effect with x = %s; remove it", plot->x);
     else if (drawing) keys_note(keys, "y", "has no effect with x = %s; remove it%s", plot->x,
@@ -306,8 +329,11 @@ static void check_useless(const Keys *keys, const Config *plot)
 /* `scale` is the value of the axis's key for that, and `name` the metric on the axis; both may be NULL. */
 static void check_range(const Keys *keys, const char *key, const char *text, const char *scale, const char *name)
 {
+    /* Over time, the interruption is a share of the receivers. */
     const MetricName *metric = name ? metric_find(name) : NULL;
-    g_autofree char *one = g_strconcat("1 ", metric ? metric->unit : "", NULL);
+    bool is_strip = metric && g_strcmp0(keys_value(keys, "x"), "time") == 0 && quantity_is_of_interruption(name);
+    const char *symbol = is_strip ? "%" : metric ? metric->unit : "";
+    g_autofree char *one = g_strconcat("1 ", symbol, NULL);
     double size;
     Unit unit;
     bool has_unit = look_value(one, &size, &unit) && (unit == UNIT_TIME || unit == UNIT_SHARE);
@@ -318,7 +344,7 @@ static void check_range(const Keys *keys, const char *key, const char *text, con
     else if (range.low <= 0 && g_strcmp0(scale, "log") == 0)
         keys_fault(keys, key, "a logarithmic axis cannot show 0; start above 0, or remove '%c-scale'", *key);
     else if (has_unit && range.unit != UNIT_NONE && range.unit != unit)
-        keys_fault(keys, key, "the unit does not suit '%s'; use %s, or none", name, metric->unit);
+        keys_fault(keys, key, "the unit does not suit '%s'; use %s, or none", name, symbol);
 }
 
 /* `y-range` is one range, or has an entry for each metric. */
