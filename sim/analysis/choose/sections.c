@@ -108,8 +108,8 @@ GArray *sections_lines(const Ini *sections)
     GArray *lines = g_array_new(FALSE, FALSE, sizeof(Edit));
     for (guint i = 0; sections && i < sections->sections->len; i++) {
         const Section *section = sections->sections->pdata[i];
-        for (guint k = 0; k < section->entries->len; k++) {
-            Edit line = { section->kind, section->name, entry_at(section, k)->key, entry_at(section, k)->value, false };
+        FOR_ENTRIES (entry, section) {
+            Edit line = { section->kind, section->name, entry->key, entry->value, false };
             g_array_append_val(lines, line);
         }
     }

@@ -52,8 +52,7 @@ void join_note_renamed_failures(const Join *join)
 
 static bool has_moved_text(PathMove move, const Section *section)
 {
-    for (guint i = 0; i < section->entries->len; i++) {
-        const Entry *entry = entry_at(section, i);
+    FOR_ENTRIES (entry, section) {
         const Param *param = section_param(section, entry->key);
         if (param && join_is_path_of_plugin(move, param, entry->value))
             return true;

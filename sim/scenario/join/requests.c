@@ -24,8 +24,7 @@ static void write_section(Join *join, const JoinFile *file, const Section *secti
     join_write_title(join, section->title, comment);
     join_mark(join, file->first_variant, section, NULL);
 
-    for (guint i = 0; i < section->entries->len; i++) {
-        const Entry *entry = entry_at(section, i);
+    FOR_ENTRIES (entry, section) {
         bool names_variants = section->type->params == plot_params &&
                               (g_str_equal(entry->key, "variants") || g_str_equal(entry->key, "of"));
         g_autofree char *value =

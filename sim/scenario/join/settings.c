@@ -90,12 +90,10 @@ static void find_shared_keys(Join *join, bool kinds)
     for (guint i = 0; i < join->shared->sections->len; i++) {
         Section *shared = join->shared->sections->pdata[i];
         const Section *first = section_in(&join->variants[0], shared);
-        for (guint k = 0; k < first->entries->len; k++) {
-            const Entry *entry = entry_at(first, k);
+        FOR_ENTRIES (entry, first)
             if (join_is_kind(entry) == kinds && !join_is_of_experiment(first, entry) &&
                 is_same_everywhere(join, shared, entry))
                 g_array_append_vals(shared->entries, entry, 1);
-        }
     }
 }
 
@@ -104,8 +102,7 @@ static void find_shared_keys(Join *join, bool kinds)
 static void write_shared_keys(Join *join, const Section *shared)
 {
     const JoinVariant *first = &join->variants[0];
-    for (guint i = 0; i < shared->entries->len; i++) {
-        const Entry *entry = entry_at(shared, i);
+    FOR_ENTRIES (entry, shared) {
         g_autofree char *value = join_typed_value(join, first->file, section_in(first, shared), entry);
         join_write_key(join, entry->key, value);
         join_mark_all(join, shared, entry->key);
@@ -176,8 +173,7 @@ static void write_own_section(Join *join, guint v, const Section *section)
     if (!shared && section->name && !section->entries->len && !is_metric(section))
         write_empty_section(join, v, section);
 
-    for (guint i = 0; i < section->entries->len; i++) {
-        const Entry *entry = entry_at(section, i);
+    FOR_ENTRIES (entry, section) {
         bool is_elsewhere =
             is_metric(section) ? entry->layer == LAYER_FILE : shared && section_entry(shared, entry->key);
         if (is_elsewhere || join_is_of_experiment(section, entry))
