@@ -72,13 +72,12 @@ static void refuse_node_results(const Keys *keys, const char *x)
 void plot_check_recorded(const Plan *plan, Faults *faults)
 {
     bool has_sets = false, has_node_results = false;
-    for (Scenario **scenario = plan->scenarios; *scenario; scenario++) {
-        has_sets |= (*scenario)->sets != NULL;
-        has_node_results |= (*scenario)->record.nodes;
+    for (size_t i = 0; i < (size_t)plan->variant_count * plan->point_count; i++) {
+        has_sets |= plan->scenarios[i]->sets != NULL;
+        has_node_results |= plan->scenarios[i]->record.nodes;
     }
 
-    const GPtrArray *sections = plan->layers->file->sections;
-    FOR_SECTIONS (section, sections) {
+    FOR_SECTIONS (section, plan->layers->file->sections) {
         if (!section->type || section->type->params != plot_params)
             continue;
 

@@ -117,6 +117,8 @@ bool key_names_metrics(const char *kind, const char *key)
 
 void recorded_check_named(const Plan *plan, Faults *faults)
 {
+    g_assert(plan->scenarios[0]);
+
     Measured measured = { 0 };
     for (Scenario **scenario = plan->scenarios; *scenario; scenario++) {
         measured.guarantees |= (*scenario)->record.guarantees;
@@ -124,10 +126,8 @@ void recorded_check_named(const Plan *plan, Faults *faults)
         measured.repeats |= scenario_protocol(*scenario)->repeats;
     }
 
-    const GPtrArray *sections = plan->layers->file->sections;
-    FOR_SECTIONS (section, sections) {
-        for (guint i = 0; i < section->entries->len; i++)
-            if (key_names_metrics(section->kind, entry_at(section, i)->key))
-                check_entry(plan, section, entry_at(section, i), &measured, faults);
-    }
+    FOR_SECTIONS (section, plan->layers->file->sections)
+        FOR_ENTRIES (entry, section)
+            if (key_names_metrics(section->kind, entry->key))
+                check_entry(plan, section, entry, &measured, faults);
 }
