@@ -234,6 +234,20 @@ static void models_run(gconstpointer outline)
     }
 }
 
+#ifdef __SANITIZE_ADDRESS__
+void __sanitizer_malloc_hook(const volatile void *block, size_t size);
+
+/* `over = queue` interns a name for each link.  GLib abandons its first table of such names on purpose when it has
+ * outgrown it, so keep that one block reachable. */
+void __sanitizer_malloc_hook(const volatile void *block, size_t size)
+{
+    enum { FIRST_NAMES = 2048 };
+    static const volatile void *volatile first_table;
+    if (!first_table && size == FIRST_NAMES * sizeof(char *))
+        first_table = block;
+}
+#endif
+
 int main(int argc, char **argv)
 {
     g_test_init(&argc, &argv, NULL);
