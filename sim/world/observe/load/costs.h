@@ -16,7 +16,7 @@ int64_t copies_in_message(const World *world, const Message *message);
 void copies_count_batch(World *world, NodeId from, const Message *batch, int count);
 int64_t copies_count_resent(World *world, NodeId from, const Message *message, uint64_t bytes);
 
-/* The same for each payload message of a run with packets. */
+/* The same for a payload message with a packet of a publication that counts. */
 void copies_count_packet(World *world, NodeId from, const Message *message, int count);
 
 /* For TRAIT_SENDS_PARTS.  The first returns the share of its publications that a payload message carries, at most 1.
