@@ -98,6 +98,15 @@ def by_hand():
     expect("the slowest window has the pause", pause, latency_worst_p99_ms=510, delivery_ratio_slowest=1,
            latency_slowest_mean_ms=(9 * 30 + 1010) / 20, latency_lossiest_p99_ms=20, latency_lossiest_mean_ms=15)
 
+    # Node 4 is two hops away, so each window has the same p99.  The crash removes two of the three nearer receivers.
+    expect("the higher mean breaks a tie, also with fewer deliveries", TREE + CRASH + "nodes = 2..3; at = 50 s; "
+           "[overlay] nodes = 5", latency_worst_p99_ms=20, latency_slowest_mean_ms=(10 + 20) / 2)
+
+    # The publication at 5 s waits at node 2 until the stream has ended.  The later ones do not get there.
+    expect("a late delivery does not change which window is the worst", "[workload w] publications = 40; "
+           "[failure p] kind = pause; nodes = 2; at = 5 s; until = 45 s; " + CRASH + "at = 5500 ms",
+           delivery_ratio_worst=0, delivery_ratio=12 / (12 + 34))
+
     quorum = outage + "[scenario] answer = quorum(80 %); "
     expect("a quorum has its own window", quorum, **{"quorum_worst(80 %)": 0.6, "quorum_time_worst(80 %)": 30})
 
@@ -133,12 +142,15 @@ def events():
             ("spikes from the start", "[failure s] kind = spike; factor = 2; lasting = 1 s; every = 5 s", False),
             ("a crash within the warm-up", CRASH + "at = 5 s; [scenario] warmup = 8 s", False),
             ("a crash after the stream", CRASH + "at = 500 s", False),
+            ("a crash after the run", CRASH + "at = 50 s; [scenario] duration = 40 s; "
+             "[workload w] interval = exponential(1 s)", False),
             ("a crash of no nodes", "[failure b] kind = crash; count = 0; at = 3 s", False),
             ("a drawn time", CRASH + "at = uniform(0 s, 9 s)", True),
             ("churn from the start", "[failure c] kind = churn; session = 50 s; downtime = 5 s", False),
             ("a trace that begins late", "[failure t] kind = churn; trace = late.csv; nodes = 1", True),
             ("a workload of half the length", burst + "55", True),
             ("a longer one", burst + "56", False),
+            ("a short one that ends with the other", burst + "10; start = 100 s", True),
             ("a short one after the other", burst + "5; start = 200 s", False),
             ("an unlimited window", CRASH + "at = 7 s; [scenario] worst-window = unlimited", False)):
         equal("worst_window_s" in metrics(TREE + keys), is_event, f"{what} is {'an' if is_event else 'no'} event")
@@ -158,6 +170,15 @@ def notes():
     file = Path(scenario(TREE + CRASH + "at = 20 s; [scenario] worst-window = 30 s"))
     file.write_text(file.read_text().replace("publications = 110\n", ""))
     equal(stored(run(file, "-j", 1), "publications"), {1: 50}, "an unwritten stream outlasts the failure by a window")
+
+    file = Path(scenario("[workload u] kind = publish; publications = 5; "
+                         "[workload v] kind = publish; start = 2 s; publications = 2"))
+    written = banyan("check", file)
+    file.write_text(file.read_text().replace("publications = 10\n", ""))
+    unwritten = banyan("check", file)
+    equal([(done.returncode, "worst-window" in done.stdout + done.stderr) for done in (written, unwritten)],
+          [(0, True), (0, False)], "only a written stream has the note on its length")
+
     says(2, "delivery_ratio_worst", "the former metric names its successor", "check",
          scenario(TREE + "[scenario] answer = delivery_ratio_since"))
 

@@ -42,6 +42,8 @@ static void a_cell_has_its_marks(void)
         { "latency_failure_p99_ms: 5; delivery_ratio_failure: 1/2; delivery_ratio: 8/9; missed_by_departure: 1", 0 },
         { "delivery_drop_ms: 9 1 -; delivery_recovered: 1 1 0", MARK(PARTIAL) },
         { "recovery_ms: 5; recovered_share: 1/2; delivery_ratio: 8/9; missed_by_departure: 1", MARK(PARTIAL) },
+        { "due_to_done_mean_ms: 5; completed_ratio: 1/2; received_ratio: 2/2", MARK(PARTIAL) },
+        { "due_to_done_mean_ms: 5; completed_ratio: 2/2; received_ratio: 1/2", 0 },
 
         { "latency_p99_ms: 5 -; delivery_ratio: 1/1 -", MARK(SOME_RUNS) },
         { "latency_p99_ms: 5 -; delivery_ratio: 1/1 -" NO_RECEIVER(1), MARK(ABSENCE) },
@@ -244,6 +246,45 @@ static void runs_count_if_they_have_a_value(void)
         check_description(row, describe_run_count);
 }
 
+static void describe_spread(Samples *samples, GString *out)
+{
+    Estimate shown = cell_as_shown(samples, (RowId){ 0, 0 }, "messages").estimate;
+    if (isnan(shown.low))
+        g_string_assign(out, "none");
+    else
+        g_string_printf(out, "%.1f to %.1f, %s", shown.low, shown.high,
+                        run_count_spread(run_count_of_all(samples, "messages")));
+}
+
+/* The interval is 30 ± 2.776 × √(250 / 5). */
+static void two_to_four_runs_show_their_range(void)
+{
+    static const Described rows[] = {
+        { "messages: 10", "none" },
+        { "messages: 10 20", "10.0 to 20.0, *range*" },
+        { "messages: 10 20 30 40", "10.0 to 40.0, *range*" },
+        { "messages: 10 20 30 40 50", "10.4 to 49.6, *confidence*" },
+    };
+    EACH_ROW (row, rows)
+        check_description(row, describe_spread);
+}
+
+static void describe_three_of_twelve_runs(Samples *samples, GString *out)
+{
+    g_autofree char *text = runs_share_text(samples, 3, 12);
+    g_string_assign(out, text);
+}
+
+static void a_sweep_counts_runs_in_percent(void)
+{
+    static const Described rows[] = {
+        { "messages: 1*12", "3 of 12 runs" },
+        { AT(a, 4) "messages: 1*6" AT(a, 5) "messages: 1*6", "25 % of the runs" },
+    };
+    EACH_ROW (row, rows)
+        check_description(row, describe_three_of_twelve_runs);
+}
+
 static void describe_interval(Samples *samples, GString *out)
 {
     JudgedCell cell = cell_judge(samples, (RowId){ 0, 0 }, samples_metric(samples, 0));
@@ -299,6 +340,8 @@ int main(int argc, char **argv)
     CASE(a_caveat_names_the_lowest_share);
     CASE(the_window_leads_if_some_row_has_an_event);
     CASE(runs_count_if_they_have_a_value);
+    CASE(two_to_four_runs_show_their_range);
+    CASE(a_sweep_counts_runs_in_percent);
     CASE(equal_runs_show_no_interval);
     CASE(a_search_judges_single_runs);
     return g_test_run();

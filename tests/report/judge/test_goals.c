@@ -4,6 +4,7 @@
 #include "report/described.h"
 #include "report/judge/comparison.h"
 #include "report/judge/expectation.h"
+#include "report/judge/proof.h"
 #include "report/judge/violation.h"
 #include "world/features/note_topics.h"
 
@@ -106,6 +107,7 @@ static const struct {
     { GOAL(delivery_ratio, ge, 0.5), MID_STREAM "1/2" EXACT, true, NULL },
     { GOAL(delivery_ratio, ge, 0.6), MID_STREAM "1/2" EXACT, false, "in the worst 10 s is 0.5" },
     { GOAL(delivery_ratio, ge, 0.8), MID_STREAM "1/1" EXACT, false, "delivery_ratio is 0.75" },
+    { GOAL(delivery_ratio, ge, 0.8), MID_STREAM "0/2" EXACT, false, "in the worst 10 s is 0," },
     { GOAL(delivery_ratio_during, ge, 0.5), MID_STREAM "1/2" EXACT, true, NULL },
 
     /* A latency says little if it covers few deliveries. */
@@ -241,6 +243,42 @@ static void all_doubts_share_one_note(void)
     g_assert_null(strstr(notes->pdata[0], "[expect e]"));
 }
 
+/* The runs differ so much in their worst windows that these prove nothing. */
+static void the_whole_stream_can_prove_a_miss(void)
+{
+    static const struct {
+        const char *whole;
+        bool is_proven;
+    } rows[] = {
+        { "700/1000 701/1000 702/1000", true },
+        { "500/1000 900/1000 900/1000", false },
+    };
+    g_autoptr(Plan) plan = plan_with(GOAL(delivery_ratio, ge, 0.8));
+    EACH_ROW (row, rows) {
+        g_autofree char *results = g_strconcat(
+            "worst_window_s: 10*3; delivery_ratio_worst: 1/100 70/100 70/100; delivery_ratio: ", row->whole, NULL);
+        g_autoptr(Samples) samples = invent(results);
+        Judgement judgement = goal_judge(plan->expects->pdata[0], samples, (RowId){ 0, 0 });
+        g_assert_true(!judgement.verdict.holds && judgement.verdict.is_of_window);
+        g_assert_cmpint(judgement.is_proven, ==, row->is_proven);
+    }
+}
+
+/* The misses of one window may still arrive.  In the other, all have arrived, and a tenth of them too late. */
+static void a_proven_miss_needs_no_longer_run(void)
+{
+    g_autoptr(Plan) plan = plan_with(GOAL(latency_p99_ms, le, 15));
+    g_autoptr(Samples) samples =
+        invent("worst_window_s: 10; latency_p99_ms: 20; delivery_ratio: 150/200; histogram latency: 10e6*140 20e6*10;"
+               "latency_lossiest_p99_ms: 10; delivery_ratio_worst: 50/100; histogram latency_lossiest: 10e6*50;"
+               "latency_worst_p99_ms: 20; delivery_ratio_slowest: 100/100; histogram latency_worst: 10e6*90 20e6*10;"
+               "remark(topic) VALUES ('" REMARK_END "')" EXACT);
+    Judgement judgement = goal_judge(plan->expects->pdata[0], samples, (RowId){ 0, 0 });
+    g_assert_false(judgement.verdict.holds);
+    g_assert_true(judgement.is_proven);
+    g_assert_false(judgement.rests_on_bound);
+}
+
 /* n equal differences have the p-value 2 / 2^n of the sign test. */
 static void a_difference_has_its_significance(void)
 {
@@ -298,6 +336,8 @@ int main(int argc, char **argv)
     g_test_set_nonfatal_assertions();
     CASE(a_goal_has_its_verdict);
     CASE(all_doubts_share_one_note);
+    CASE(the_whole_stream_can_prove_a_miss);
+    CASE(a_proven_miss_needs_no_longer_run);
     CASE(a_difference_has_its_significance);
     CASE(one_violation_is_quoted_from_the_row_that_fails);
     return g_test_run();
