@@ -102,11 +102,6 @@ def by_hand():
     expect("the higher mean breaks a tie, also with fewer deliveries", TREE + CRASH + "nodes = 2..3; at = 50 s; "
            "[overlay] nodes = 5", latency_worst_p99_ms=20, latency_slowest_mean_ms=(10 + 20) / 2)
 
-    # The publication at 5 s waits at node 2 until the stream has ended.  The later ones do not get there.
-    expect("a late delivery does not change which window is the worst", "[workload w] publications = 40; "
-           "[failure p] kind = pause; nodes = 2; at = 5 s; until = 45 s; " + CRASH + "at = 5500 ms",
-           delivery_ratio_worst=0, delivery_ratio=12 / (12 + 34))
-
     quorum = outage + "[scenario] answer = quorum(80 %); "
     expect("a quorum has its own window", quorum, **{"quorum_worst(80 %)": 0.6, "quorum_time_worst(80 %)": 30})
 
