@@ -79,6 +79,13 @@ rows = terminal_rows(text("run", wide))
 check(len(rows) == 2 and len(values(rows[0])) == 5 and 0 < sum(bool(INTERVAL.fullmatch(cell)) for cell in rows[0]) < 5,
       "a wide table keeps its values together, and as many intervals as fit", rows)
 
+write("calls.ini", "[scenario]\nreplications = 1\nduration = 9 s\nanswer = completion_mean_ms\n[network]\n"
+      "latency = 10 ms\n[overlay]\nnodes = 2\n[process c]\n[process s]\nnode = 1\n[rpc r]\nserver = s\n"
+      "[rpc-client k]\nprocesses = c\nrpc = r\ncalls = 5\n")
+row = markdown_tables(text("run", "calls.ini", "--format", "markdown"))[0].rows[0]
+equal([number(cell)[0] for cell in row if re.fullmatch(NUMBER, cell)], [100, 20],
+      "calls lead with the share that completes; each takes one round trip")
+
 # ---- few runs ----
 
 for runs, ends in (4, lambda own: (own["min"], own["max"])), (5, lambda own: own["ci95"]):

@@ -20,6 +20,7 @@
 #define JUST_MET "latency_p99_ms: 97 98 99;"
 #define JUST_MISSED "latency_p99_ms: 101 102 103;"
 #define MISSED "latency_p99_ms: 102 103 104;"
+#define HALF_SLOW "latency_p99_ms: 20; delivery_ratio: 100/100; histogram latency: 10e6*50 20e6*50; messages: 5;"
 #define TWICE(results) AT(a, 4) results AT(a, 5) results
 #define SESSION(mean) "; row a {\"failure.f.session\": \"exponential(" #mean " s)\"};"
 #define ARITY(variant, arity) "; row " #variant " {\"overlay.arity\": " #arity "};"
@@ -151,6 +152,8 @@ static void several_goals_get_one_verdict(void)
         { TWICE(JUST_MISSED "messages: 2000*3") FAST CHEAP, "*: not met (\"messages*\" 2,000)." },
         { TWICE(MET) FAST GOAL(e, latency_p99_ms, lt, 50), "* of less than 50 ms*: not met (latency p99 97.0 ms)." },
         { TWICE(JUST_MISSED "messages: 5*3") CHEAP FAST, "*: not met (latency p99 102 ms). Not proven: the verdict*" },
+        { TWICE(HALF_SLOW) FAST CHEAP, "*: met throughout (latency p99 20.0 ms, *" },
+        { TWICE(HALF_SLOW) GOAL(e, latency_p99_ms, le, 15) CHEAP, "*: not met (50 % arrive within 15 ms).*" },
         { MET "messages: 5*3" FAST CHEAP, "* 97.0 met 5 met met" },
         { JUST_MET "messages: 5*3" FAST CHEAP, "* 98.0 not proven 5 met not proven *" },
         { JUST_MET "messages: 2000*3" FAST CHEAP, "* 98.0 not proven 2,000 missed missed *" },

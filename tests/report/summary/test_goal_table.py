@@ -97,10 +97,19 @@ write("away.ini", STREAM + "[case away]\nfailure.all.kind = crash\nfailure.all.f
 equal([row[1] for row in markdown_tables(text("run", "away.ini", "--format", "markdown"))[-1].rows], ["100.0*"] * 2,
       "it also has the mark of publications without a receiver")
 
+# Only the runs with jitter are random, so only they can hide a rare miss.
+for case in "calm", "jitter":
+    write("rare.ini", STREAM.replace("replications = 1", "replications = 7")
+          .replace("value = 99 %", f"value = 100 %\nwhere = case={case}")
+          + "[case jitter]\nnetwork.latency = uniform(5 ms, 15 ms)\n" + DESIGNS)
+    screen = " ".join(text("run", "rare.ini").split())
+    equal("none of the 7 runs" in screen, case == "jitter", f"a goal for the case {case} judges by its runs alone")
+
 # ---- units of limits ----
 
 for metric, limit, number in [("bytes", "1.1 MB", 1100000), ("bytes", "2 KiB", 2048), ("latency_max_ms", "1.1 s", 1100),
-                              ("upload_peak_mbit_s", "300 kbit/s", 0.3), ("upload_peak_mbit_s", "2 Gbit/s", 2000)]:
+                              ("upload_peak_mbit_s", "300 kbit/s", 0.3), ("upload_peak_mbit_s", "2 Gbit/s", 2000),
+                              ("control_bytes_per_node_s", "2 kB/s", 2000)]:
     write("unit.ini", HEAD + DESIGNS + goal("g", metric, limit))
     export = json.loads(banyan("run", "unit.ini", "--format", "json").stdout)
     equal(export["expectations"][0]["expected"], f"le {number}", f"{limit} is {number} for {metric}")

@@ -99,6 +99,7 @@ static void a_change_replaces_the_later_ones_of_its_node(void)
         { "fail", 30, "[[1,-1,30.0,-1.0]]" },   { "fail", 20, "[[1,-1,20.0,-1.0]]" },
         { "revive", 60, "[[1,-1,20.0,60.0]]" }, { "revive", 40, "[[1,-1,20.0,40.0]]" },
         { "repair", 30, "[[1,-1,20.0,30.0]]" }, { "fail", 10, "[[1,-1,10.0,-1.0]]" },
+        { "revive", 10, "[]" },
     };
 
     LiveWorld *world = live_world_open(NULL, NULL);
@@ -373,6 +374,47 @@ static void a_failure_ages_up_to_two_minutes(void)
     live_world_free(world);
 }
 
+/* The next publication comes 2 s after the last.  A failure that has ended by then is not shown. */
+static void a_change_at_time_0_prepares_the_next_publication(void)
+{
+    LiveWorld *world = open_flood("[overlay]\nkind = ring\nnodes = 6\n");
+    g_ptr_array_unref(ask(world, "{\"do\":\"publish\"}"));
+    g_ptr_array_unref(ask(world, "{\"do\":\"fail\",\"nodes\":[1],\"at\":30}"));
+    g_ptr_array_unref(ask(world, "{\"do\":\"revive\",\"nodes\":[1],\"at\":60}"));
+
+    g_autoptr(GPtrArray) answers = ask(world, "{\"do\":\"fail\",\"nodes\":[2],\"at\":0}");
+    g_autofree char *shown = list_of(said(answers, "spread"), "failures");
+    g_assert_cmpstr(shown, ==, "[[2,-1,0.0,-1.0]]");
+    live_world_free(world);
+}
+
+static void repeated_publications_have_evenly_spaced_shares(void)
+{
+    static const char *const shares[] = { "0.0", "0.25", "0.5", "0.75" };
+    LiveWorld *world = open_flood("[overlay]\nkind = ring\nnodes = 8\n");
+    g_autoptr(GPtrArray) answers = ask(world, "{\"do\":\"repeat\",\"times\":4,\"share\":0.75}");
+    g_assert_cmpuint(answers->len, ==, G_N_ELEMENTS(shares));
+
+    for (guint i = 0; i < answers->len; i++) {
+        g_autofree char *share = list_of(answers->pdata[i], "share");
+        g_assert_cmpstr(share, ==, shares[i]);
+    }
+    live_world_free(world);
+}
+
+static void the_page_learns_whether_a_tree_repairs(gconstpointer repair)
+{
+    g_autofree char *sections = g_strconcat("[overlay]\nkind = chain\nnodes = 4\n[variant a]\nprotocol.kind = tree\n"
+                                            "protocol.repair = ", repair, NULL);
+    LiveWorld *world = open_flood(sections);
+    g_autoptr(GPtrArray) answers = g_ptr_array_new_with_free_func(g_free);
+    live_world_look(world, answers);
+
+    const char *wanted = g_str_equal(repair, "none") ? "\"repairs\":false" : "\"repairs\":true";
+    g_assert_nonnull(strstr(said(answers, "world"), wanted));
+    live_world_free(world);
+}
+
 static void the_size_is_that_of_the_runs_shown(void)
 {
     static const struct { const char *sections, *note; } rows[] = {
@@ -553,6 +595,12 @@ int main(int argc, char **argv)
     g_test_add_func("/live/the_reason_is_the_failure_that_did_harm", the_reason_is_the_failure_that_did_harm);
     g_test_add_func("/live/the_chart_takes_only_dots_and_has_a_limit", the_chart_takes_only_dots_and_has_a_limit);
     g_test_add_func("/live/a_failure_ages_up_to_two_minutes", a_failure_ages_up_to_two_minutes);
+    g_test_add_func("/live/a_change_at_time_0_prepares_the_next_publication",
+                    a_change_at_time_0_prepares_the_next_publication);
+    g_test_add_func("/live/repeated_publications_have_evenly_spaced_shares",
+                    repeated_publications_have_evenly_spaced_shares);
+    g_test_add_data_func("/live/a_plain_tree_shows_no_repairs", "none", the_page_learns_whether_a_tree_repairs);
+    g_test_add_data_func("/live/a_repaired_tree_shows_them", "grandparent", the_page_learns_whether_a_tree_repairs);
     g_test_add_func("/live/group", the_page_publishes_to_a_fixed_group);
     g_test_add_func("/live/all_members_stay_subscribed", all_members_stay_subscribed);
     g_test_add_func("/live/the_lesson_shows_what_it_says", the_lesson_shows_what_it_says);
