@@ -147,7 +147,7 @@ static void check_values(const Keys *keys, const char *key, const Config *plot, 
 
     if (no_series)
         keys_fault(keys, key, "%s", no_series);
-    else if (needs_sets && !has_sets && !(in_time && quantity_is_of_interruption(name)) && !is_like_summary(plot))
+    else if (needs_sets && !has_sets && !(in_time && g_str_equal(name, "interruption_ms")) && !is_like_summary(plot))
         keys_fault(keys, key, "'%s' has no value for each set of nodes; remove 'sets', or use another metric", name);
     else if (g_strcmp0(plot->x, "section") == 0 && strchr(name, '['))
         keys_fault(keys, key, "x = section shows all parts of a metric; remove the brackets from '%s'", name);
@@ -172,7 +172,7 @@ static void check_y(const Keys *keys, const Config *plot)
         else if (!is_series || of_misses)
             plot_check_metric(keys, "y", is_series ? quantity_series(names[i]).like : names[i], of_misses);
 
-        if (!drawing && metric_find(names[i])) check_values(keys, "y", plot, names[i]);
+        if (!drawing && (is_series || metric_find(names[i]))) check_values(keys, "y", plot, names[i]);
         for (guint k = 0; k < i; k++)
             if (g_str_equal(names[k], names[i]) && (misses >> k & 1) == of_misses)
                 keys_fault(keys, "y", "'%s' is listed twice; remove one", names[i]);

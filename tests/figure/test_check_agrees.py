@@ -15,6 +15,8 @@ for wrong, right in (("x = time; y = quorum(67 %)", "x = variant; y = quorum(67 
                      ("x = time; y = late_ratio; [scenario] deadline = 1 s", "x = time; y = late_share"),
                      ("x = time; y = interruption_ms, messages", "x = time; y = interruption_ms; panels = sets"),
                      ("x = time; y = messages; curves = sets", "x = variant; y = messages; curves = sets"),
+                     ("x = time; y = available; curves = sets", "x = time; y = delivery_ratio; curves = sets"),
+                     ("x = time; y = late_share; panels = sets", "x = time; y = interruption_ms; curves = sets"),
                      ("x = cdf(runs(connected_least)); curves = sets", "x = variant; curves = sets"),
                      ("x = difference", "x = difference; [variant a] [variant b]"),
                      ("y = latency_p99_ms; y-range = 0 % .. 9 %", "y = latency_p99_ms; y-range = 0 s .. 9 s"),
