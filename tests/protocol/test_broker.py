@@ -170,6 +170,14 @@ def interest():
     equal(rows("SELECT messages FROM traffic WHERE kind = 'publication'"), [(20 * 3 + 2,)],
           "and only go there, and twice to the broker that is down")
 
+    # The brokers 1 and 3 each name a new client, and then all their four or three.  A list has 20 B, and 6 B per node.
+    rows = rows_of(keys + "[network] crashed-nodes = reset" + crash(2))
+    equal(rows("SELECT messages, bytes FROM traffic WHERE kind = 'clients'"), [(4, 4 * 20 + (1 + 1 + 4 + 3) * 6)],
+          "a broker reports a new client at once, and all clients with its next heartbeat")
+
+    rows = rows_of(keys + "[workload w] publications = 0; [scenario] duration = 9.5 s" + crash(2))
+    equal(rows("SELECT messages FROM traffic WHERE kind = 'clients'"), [], "but not if nothing is published")
+
     # Broker 2 drops its silent client at 7.51 s, and tells that with its next heartbeat, just after publication 8.
     rows = rows_of(keys + crash(7))
     equal(rows("SELECT messages FROM traffic WHERE kind = 'publication'"), [(20 + 9 + 8,)],
@@ -235,6 +243,11 @@ def resuming_clients():
     scenario(DEFAULT + "retain = 200 ms; [workload w] start = 100 ms" + crash(5, more="recover-after = 1.2 s"))
     check("retain = 200 ms is too small" in " ".join(text("why", "s.ini", "-j", 1).split()),
           "why knows that a publication has expired between two heartbeats")
+
+    # Publication 5 expires at 5.3 s, and the client is back 1 ms later.
+    scenario(DEFAULT + "retain = 200 ms; [workload w] start = 100 ms" + crash(5, more="recover-after = 801 ms"))
+    check("retain = 200 ms is too small" in " ".join(text("why", "s.ini", "-j", 1).split()),
+          "and that its age counts from the time when it was published")
 
 
 def threads():

@@ -38,6 +38,7 @@ def costs(plugin, *lines):
 
 equal(costs(MINE), [1, 1], "four quarters are one copy")
 equal(costs(MINE, "protocol.parts=6"), [1.5, 1.5], "six are one and a half")
+equal(metrics(CHAIN, MINE, "out_degree_max", "protocol.parts=6"), [1.5], "also among the copies of their sender")
 equal(costs(MINE, "protocol.size=3000"), [4, 6], "a message is at most one copy")
 equal(costs(MINE, "workload.w.publications=5", "scenario.warmup=1.5s"), [1, 1], "with a warm-up")
 

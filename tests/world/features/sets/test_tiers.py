@@ -31,6 +31,7 @@ def members():
               "a count takes the lowest numbers, whatever the seed")
     for keys, named in ((BROKER + "[network] sites = 4", "3 brokers (nodes 1, 5 and 10)"),
                         (RELAYS + "core = 5; [workload w] source = 2", "5 core nodes (nodes 0, 1, 3 and 2 more)"),
+                        (RELAYS + "core = 6; [network] sites = 4", "6 core nodes (nodes 1, 2, 5 and 3 more)"),
                         (BROKER + "[workload w] source = random", "3 brokers;")):
         shown = " ".join(text("run", scenario(keys), "--fresh", "-j", 1).split())
         check(named in shown, "the set-up names them if all runs have the same", shown)

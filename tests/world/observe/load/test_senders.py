@@ -33,6 +33,10 @@ expect("a connection that breaks with a long queue causes no peak",
 expect("a message that is withheld is not sent", PAIR + "[protocol] over = connection; [failure f] kind = mute; "
        "keeps = all; nodes = 0; spare = none; at = 0 s", upload_peak_mbit_s=0)
 
+# The 2.6 Mbit that wait during the outage then leave at once.  Only the few segments that were lost count again.
+found = metrics(PAIR + "[protocol] over = connection; [failure f] kind = loss; loss = 100 %; at = 2 s; until = 5 s")
+check(0.864 <= found["upload_peak_mbit_s"] < 1.3, "a queue that drains causes no peak", found["upload_peak_mbit_s"])
+
 RELAYED = PAIR + "[overlay] kind = star; nodes = 5; [workload w] source = 1; [protocol] over = connection; "
 expect("a relay counts what it has received over a connection", RELAYED, upload_peak_mbit_s=3 * 0.864)
 expect("also if it has a processing time", RELAYED + "[network] processing = 100 us", 0.011,

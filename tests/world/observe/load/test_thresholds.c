@@ -107,6 +107,9 @@ static void an_overloaded_run_falls_behind(void)
         { REMARK_OVERLOAD, .upload = { ALL(1005) } },
         { NULL, .upload = { 1004, 1005, 1005, 1005 } },
         { NULL, .upload = { 1100, 1004, 1100, 1100 } },
+
+        /* Without a failure, an excess in the second half alone is no overload. */
+        { NULL, .upload = { 0, 0, 1020, 1020 } },
     };
     check(rows, G_N_ELEMENTS(rows));
 }
