@@ -167,6 +167,11 @@ static void compare_with_sparse(Random *random, SparseHistogram halves[2], uint3
         g_assert_cmpfloat(histogram_rank(&merged, rank), ==, values[0]);
     }
 
+    /* Only the first rank is asked for, so the second value must stay. */
+    double values[] = { -1, -1 };
+    sparse_histogram_ranks(&halves[0], (const uint64_t[]){ 1, 1 }, 1, values);
+    g_assert_cmpfloat(values[1], ==, -1);
+
     histogram_clear(&plain);
     histogram_clear(&merged);
 }
