@@ -47,6 +47,8 @@ def poison():
     near(made, 200, "a tenth of the messages is poison", absolute=3 * math.sqrt(2000 * 0.1 * 0.9))
     equal((rejected, completed), (made, 2000 - made), "exactly these are rejected")
     equal(measure("producer_last_s", BROKER, stream, "producer p: poison = 0"), last, "poison changes no arrival")
+    rows = run(file(BROKER, stream, "producer p: count = 200"), "--format", "none", replications=8)[1]
+    check(len(set(values(rows, "producer_poison"))) > 1, "each run draws its own poison messages")
     equal(measure("consumer_taken work_consumer_crashed", BROKER, CRASH, "consumer c: ack = auto"), (1, 1),
           "with automatic acknowledgement, a crash loses the message")
     equal(measure("consumer_taken work_consumer_crashed", BROKER, CRASH, "process worker: count = 2; restart = never"),
@@ -87,6 +89,8 @@ def loops():
           "without the poison, all messages complete")
     equal(measure("consumer_poison_loops", BROKER, "amqp-queue b.q: dead-letter-exchange = b", LIMIT), 1,
           "the limit does not end a cycle of dead letters")
+    equal(measure("consumer_taken consumer_poison_loops", BROKER, REQUEUE, "producer p: ttl = 1 s"),
+          (math.ceil(1000 / 102), 0), "a time to live ends the returns, so they are no loop")
 
     near(measure("consumer_taken", BROKER, REQUEUE, "scenario: drain = 0 s\nconsumer c: service-time = 0 s"),
          20_000 / 2, "without a service time, the latency paces it, after the handshakes", absolute=10)

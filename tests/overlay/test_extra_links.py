@@ -65,6 +65,13 @@ write("parts.csv", "from,to\n0,1\n2,3\n")
 found = metrics("[overlay] kind = file; path = parts.csv; disconnected = keep; extra-links = 1")
 check(found["delivery_ratio"] == 1 and found["overlay_components"] == 1, "a link joins two components")
 
+# Each of the two sites has 10 links, and two more join the sites.  That leaves 23 of the 45 pairs.
+SITES = ("[nodes a] members = 0..4; [nodes b] members = 5..9; [network] sites = nodes(a), nodes(b); "
+         "[overlay] kind = complete; nodes = 10; by-site = yes; ")
+check(len(links(SITES + "extra-links = 23; ")) == 45, "an overlay that is complete in each site has room for them")
+says(2, "only 23 unlinked pairs", "and the run refuses more than fit", "run", scenario(SITES + "extra-links = 35"),
+     "-o", "crowded", "-j1")
+
 for status, text, part in (
         (2, TREE + "extra-links = 742", "s.ini:9: [overlay] extra-links: 742 links are more than the unlinked pairs"),
         (2, TREE + "extra-links = 742", "at most 741"),

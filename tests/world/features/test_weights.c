@@ -64,6 +64,12 @@ static void weight_that_is_cut_off(void)
     g_assert_null(metric_row(result, "weight_two_thirds_ms"));
 }
 
+static void share_of_zero_spares_weightless_nodes(void)
+{
+    g_autoptr(RunResult) result = run_with("1\n0\n0\n0\n0\n", "10 ms", CHAIN, CRASH "weight = 0 %\nspare = source", 1);
+    g_assert_cmpfloat(metric_value(result, "failure_f_crashed"), ==, 0);
+}
+
 static void rows_find_nodes_by_name(void)
 {
     file_write("g.edgelist", "Oslo Riga\nRiga Kiel\n");
@@ -155,6 +161,7 @@ int main(int argc, char **argv)
     directory = g_dir_make_tmp("banyan-XXXXXX", NULL);
     CASE(two_thirds_in_each_form_of_file);
     CASE(weight_that_is_cut_off);
+    CASE(share_of_zero_spares_weightless_nodes);
     CASE(weights_below_one);
     CASE(rows_find_nodes_by_name);
     CASE(drawn_weights_and_threads);
