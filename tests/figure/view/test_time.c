@@ -25,6 +25,8 @@ static const FigureCase steps[] = {
     { "a mixture of two states is not prolonged", RATIO "1 0.5 1" OUTAGE(1.25, 2.5), "x: 0 1.25 1.25 2 2 3" },
     { "the area below a rate is its count", "x = time; y = messages; series messages: 8 4" LONGER CRASH(2.5),
       "x: 0 2 2 4; mean: 4*2 2*2; says per second" },
+    { "a logarithmic axis without a positive value", "x = time; y = messages; series messages: 0 0; y-scale = log",
+      "ymin: 1; ymax: 10; says not drawn" },
     { "a sample has one point", "x = time; y = available; series available: 1 0.5", "x: 1 2; mean: 100 50" },
     { "bands end at the extreme runs", RATIO "0.6 | 0.8",
       "mean: 70*2; low: 60*2; high: 80*2; says 2 runs; says range" },
