@@ -152,12 +152,12 @@ static RowVerdict goal_verdict_at(const Stretch *stretch, const Expect *goal, gu
     return expectation_in_row(goal, stretch->out->study->samples, series_row(stretch->out->series, index));
 }
 
-/* True if the rows miss the goal by a share, which then says by how much. */
-static bool names_share(const Sentence *sentence, const Stretch *stretch)
+/* True if the row misses the goal by a share, which then says by how much. */
+static bool names_share(const Sentence *sentence, const Stretch *stretch, guint index)
 {
-    const GoalRow *first = verdict_at(stretch, stretch->first);
-    RowVerdict verdict = goal_verdict_at(stretch, goal_at(sentence, first->goal), stretch->first);
-    return first->outcome == OUTCOME_MISSED && (verdict.is_of_share || verdict.is_of_cases);
+    const GoalRow *row = verdict_at(stretch, index);
+    RowVerdict verdict = goal_verdict_at(stretch, goal_at(sentence, row->goal), index);
+    return row->outcome == OUTCOME_MISSED && (verdict.is_of_share || verdict.is_of_cases);
 }
 
 static double distance_at(const Stretch *stretch, const Expect *goal, guint index)
@@ -222,7 +222,7 @@ static void append_closest_value(const Sentence *sentence, const Stretch *stretc
 static void append_value(const Sentence *sentence, const Stretch *stretch, guint goal)
 {
     g_autofree char *name = metric_name(sentence->samples, goal_at(sentence, goal)->metric);
-    if (sentence->verdicts->len > 1 && !names_share(sentence, stretch))
+    if (sentence->verdicts->len > 1 && !names_share(sentence, stretch, stretch->first))
         g_string_append_printf(stretch->out->text, "%s ", name);
 
     bool begins_series = stretch->first == 0;
@@ -250,7 +250,7 @@ static void append_stretch(const Sentence *sentence, const Stretch *stretch)
         series_append_stretch(stretch->out, stretch->first, stretch->end);
     append_restriction(stretch);
 
-    bool is_clause = names_share(sentence, stretch) && stretch->out->series->rows->len == 1;
+    bool is_clause = names_share(sentence, stretch, stretch->first) && stretch->out->series->rows->len == 1;
     const char *opening = is_clause ? ": " : " (";
     guint first = is_met(stretch) ? 0 : verdict_at(stretch, stretch->first)->goal;
     guint end = is_met(stretch) ? sentence->verdicts->len : first + 1;
@@ -266,18 +266,19 @@ static void append_stretch(const Sentence *sentence, const Stretch *stretch)
         g_string_append_c(text, ')');
 }
 
-/* A difference in the proof does not count. */
-static bool verdicts_agree(const GoalRow *one, const GoalRow *other)
+/* True if the next row has the same verdict, and quotes the same quantity.  A difference in the proof does not count. */
+static bool stretch_continues(const Sentence *sentence, const Stretch *stretch)
 {
-    return one->outcome == other->outcome && one->goal == other->goal;
+    const GoalRow *first = verdict_at(stretch, stretch->first), *next = verdict_at(stretch, stretch->end);
+    return first->outcome == next->outcome && first->goal == next->goal &&
+           names_share(sentence, stretch, stretch->first) == names_share(sentence, stretch, stretch->end);
 }
 
 static char *series_text(const Sentence *sentence, const Study *study, const Series *series)
 {
     SeriesText out = { study, series, g_string_new(""), false };
     for (guint first = 0, end = 1; first < series->rows->len; first = end++) {
-        const GoalRow *verdict = goal_row(study->samples, series_row(series, first));
-        while (end < series->rows->len && verdicts_agree(verdict, goal_row(study->samples, series_row(series, end))))
+        while (end < series->rows->len && stretch_continues(sentence, &(Stretch){ &out, first, end }))
             end++;
         append_stretch(sentence, &(Stretch){ &out, first, end });
     }

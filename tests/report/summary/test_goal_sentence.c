@@ -133,6 +133,10 @@ static void a_latency_names_the_share_that_it_covers(void)
         { MET "delivery_ratio: 0.982*3" FAST GOAL(e, delivery_ratio, ge, 0.5), "* 97.0* met 98.2 met met *" },
         { AT(a, 4) MET "delivery_ratio: 0.9*3" AT(a, 5) JUST_MET "delivery_ratio: 0.8*3" FAST,
           "*: not met (at best 90 % arrive at nodes = 4)." },
+        { AT(a, 4) "messages: 5*3; latency_mean_ms: 200*3; delivery_ratio: 1*3" AT(
+              a, 5) "messages: 5*3; latency_mean_ms: 50*3; delivery_ratio: 0.5*3" GOAL(e, latency_mean_ms, le, 100)
+              CHEAP,
+          "*: not met at nodes = 4 (mean latency 200 ms); not met at 5 (50 % arrive)." },
         { "completion_mean_ms: 5*3; completed_ratio: 0.5*3" GOAL(e, completion_mean_ms, le, 9),
           "* missed* only 50 % of the observations count." },
     };

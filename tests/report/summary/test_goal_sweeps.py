@@ -91,7 +91,7 @@ def allowed(goals, metrics):
     return {("meet", "", all(proven for _, proven in verdicts.values()))}
 
 
-def verdicts_in(block, values):
+def verdicts_in(block, values, has_several_goals=False):
     """Returns all verdicts that the lines give to each variant and swept value."""
     said = collections.defaultdict(list)
     for variant, line in block.lines.items():
@@ -99,6 +99,8 @@ def verdicts_in(block, values):
         for verdict, where, rest, inside in re.findall(STRETCH, line):
             kind = "miss" if verdict == "not met" else "part" if rest else "meet"
             name = next((words for words, _, _ in GOALS.values() if words in inside and kind == "miss"), "")
+            if has_several_goals and " % arrive" in inside:     # the share that the mean latency covers
+                name = GOALS["latency_mean_ms"][0]
             covered = places(where, values)
             for value in covered:
                 said[variant, value].append((kind, name, value not in unproven))
@@ -121,7 +123,7 @@ def generated_sweep(seed):
 
     block = block_on_goals()
     sentence = " ".join(block.lines.values())
-    said = verdicts_in(block, sorted(values))
+    said = verdicts_in(block, sorted(values), len(goals) > 1)
     wanted = {(row["name"] if len(variants) > 1 else "", row["point"]["failure.f.count"]):
               allowed(goals, row["metrics"]) for row in results["variants"]}
     equal({row: len(verdicts) for row, verdicts in said.items()}, dict.fromkeys(wanted, 1),
