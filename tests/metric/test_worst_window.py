@@ -158,6 +158,7 @@ def notes():
 
     check("worst-window" in note("at = 101 s") and "worst-window" not in note("at = 100 s"),
           "a stream that ends within a window has a note")
+    check(" 2.03 s," in note("at = 2.03 s; [scenario] worst-window = 200 s"), "it gives the time as it is written")
     slow = "at = 50 s; [workload w] interval = "
     check("worst-window = 15 s" in note(slow + "3 s") and "worst-window" not in note(slow + "2 s"),
           "so has a window with few publications")

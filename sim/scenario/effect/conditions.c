@@ -145,7 +145,7 @@ static char *word_of(Setting setting)
 
 static char *time_of(double nanoseconds)
 {
-    return duration_setting((SimTime)fmin(nanoseconds, 0x1p62));
+    return duration_setting(time_rounded(fmin(nanoseconds, 0x1p62)));
 }
 
 /* A mean that was written keeps its digits, and a computed one gets three. */
