@@ -54,7 +54,8 @@ def usual_tables(screen, scenario):
     if answer := answer_of(scenario):
         asked = tables.pop(0)
         headline = next(iter(check_tables(tables)))
-        names = " ".join([headline, f"{RUNS}?", *(name for name in answer if name != headline)])
+        late = ["late_ratio?", f"{RUNS}?"] if headline == "delivery_ratio" else []
+        names = " ".join([headline, f"{RUNS}?", *late, *(name for name in answer if name != headline)])
         assert match_table(asked, names, stored_rows()), screen
     return tables
 
