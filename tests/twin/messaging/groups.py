@@ -104,8 +104,7 @@ def run_group(c, g, sessions, count):
     def publish(planned):
         """Of two sources, the one that is up takes the other's turn.  Without any, the publication is still due."""
         source = next((v for v in (planned, *g.sources) if nodes[v].up), planned)
-        publications.append(Record(time=clock.now, source=source, is_sent=nodes[source].up,
-                                   arrivals=collections.defaultdict(list)))
+        publications.append(Record(time=clock.now, source=source, arrivals=collections.defaultdict(list)))
         if nodes[source].up:
             forward(nodes[source], None, publications[-1])
 
@@ -166,7 +165,7 @@ def model_groups(c, db):
                     count["stayed"] += 1
                     count["stayed and got"] += p.time in got
             for a, b in present:
-                if a >= g.start and any(a <= p.time < b for p in others if p.is_sent):
+                if a >= g.start and any(a <= p.time < b for p in others):
                     count["joins"] += 1
                     waits += sorted(time - a for time in got.values() if a <= time < b)[:1]
     return dict({name: count[name] for name in ("deliveries", "payload_messages", "control_messages")},

@@ -19,7 +19,9 @@ from zeromq import draw_zmq, model_zmq
 FAMILIES = ((draw_rpc, model_rpc), (draw_queue, model_queue), (draw_zmq, model_zmq), (draw_groups, model_groups),
             (draw_replicas, model_replicas))
 SEED = 1207
-RARE = [1348]  # numbers of this seed: a prune is in flight while its receiver restarts
+
+# Numbers of this seed: members join after the source has crashed; a prune is in flight while its receiver restarts.
+RARE = [373, 1348]
 
 
 def same(a, b):
