@@ -170,6 +170,12 @@ static bool replaces_recovery(const Draft *draft, const char *section, const Par
     return g_str_equal(key->name, "until") && value_in(draft, section, "recover-after");
 }
 
+/* The connections of a broker can cost no headers if `over` is not written; protocol/test_broker.py tests this. */
+static bool adds_headers(const Draft *draft, const Param *key)
+{
+    return g_str_equal(key->name, "over") && g_strcmp0(value_in(draft, "protocol", "kind"), "broker") == 0;
+}
+
 static bool has_event(const Draft *draft)
 {
     g_autoptr(Plan) plan = draft_plan(draft);
@@ -216,7 +222,8 @@ static bool write_default(Draft *draft, const Subject *subject, const char *sect
             draft_set(draft, "network.latency=%.*s, %s = %s)", (int)strlen(call) - 1, call, key->name, value);
     } else {
         if (value_in(draft, section, key->name) || ends_spread_start(draft, subject, key) ||
-            replaces_recovery(draft, section, key) || makes_event(draft, section, key, value))
+            replaces_recovery(draft, section, key) || makes_event(draft, section, key, value) ||
+            adds_headers(draft, key))
             return false;
         draft_set(draft, "%s.%s=%s", section, key->name, value);
     }
