@@ -28,7 +28,8 @@ static const Param params[] = {
     PARAM_END
 };
 
-KEY_CONDITIONS(params, { "use rate", "network.upload is set or network.classes is set" })
+KEY_CONDITIONS(params, { "use rate", "network.upload is set or network.classes is set or "
+                                     "overlay.by-site = yes and network.site-upload is set" })
 
 KEY_FACTS(params, { "rate", KEY_VARIED_IF_WRITTEN, NULL })
 

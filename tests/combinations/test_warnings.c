@@ -11,6 +11,8 @@
 #define LIVE "[overlay]\nkind = hyparview\nnodes = 40\n[protocol]\nkind = flood\n"
 #define SCRIBE "[overlay]\nkind = pastry\nnodes = 40\n[protocol]\nkind = scribe\n"
 #define GOSSIPSUB NETWORK "[overlay]\nkind = complete\nnodes = 40\n[protocol]\nkind = gossipsub\n"
+#define BY_UPLOAD "[overlay]\nkind = upload-tree\nnodes = 40\nby-site = yes\nrate = 1 Mbit/s\n[protocol]\nkind = tree\n"
+#define SHARED NETWORK "upload = 1 Mbit/s\nsharing = equal\n"
 #define BASE NETWORK TREE WORK
 #define UNSETTLED "[scenario]\nsettle = 0 s\n" NETWORK
 #define CRASH "[failure f]\nkind = crash\n"
@@ -28,6 +30,10 @@ static const Case warnings[] = {
     { BASE, NULL },
     { NETWORK "queue = 1 kB\n" TREE WORK, ":3: [network] queue: has no effect; it applies only if the network limits" },
     { NETWORK "queue = 1 kB\nupload = 1 Mbit/s\n" TREE WORK, NULL },
+    { SHARED TREE "over = connection\n" WORK, "sharing: has no effect" },
+    { SHARED LIVE "over = connection\n" WORK, NULL },
+    { NETWORK "sites = 2\n" BY_UPLOAD WORK, "rate: has no effect" },
+    { NETWORK "sites = 2\nsite-upload = 5 Mbit/s\n" BY_UPLOAD WORK, NULL },
     { NETWORK WORK TREE "max-degree = 3\n", "max-degree: has no effect; it applies only if repair is not none" },
     { NETWORK WORK TREE "max-degree = 3\n[variant a]\n[variant b]\nprotocol.repair = root\n", NULL },
     { NETWORK WORK TREE "max-degree = 3\n[sweep]\nprotocol.repair = none, root\n", NULL },
