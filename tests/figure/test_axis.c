@@ -140,6 +140,20 @@ static void a_long_sweep_gets_round_numbers(void)
         g_assert_cmpfloat(g_array_index(ticks, AxisTick, i).at, ==, 5 * i);
 }
 
+/* At some heights, the axis up to 14 has the tick 10.5, which is wider than those of a low and of a high panel. */
+static void numbers_have_room_at_every_height(void)
+{
+    const double least_height = 6;
+    for (int top = 1; top <= 150; top++) {
+        PlotAxis axis = axis_new("y", (Scale){ .factor = 1, .unit = "%" }, &(AxisWish){ 0 });
+        axis_span(&axis, 0, top, false, &(Extent){ 0, 0.95 * top, 0.1 }, NULL, NULL);
+
+        double room = axis_numbers_width(&axis, least_height);
+        for (int quarters = 0; quarters < 200; quarters++)
+            g_assert_cmpfloat(axis_widest_tick(&axis, least_height + quarters / 4.0, false), <=, room);
+    }
+}
+
 #define CASE(name) g_test_add_func("/axis/" #name, name)
 
 int main(int argc, char **argv)
@@ -150,5 +164,6 @@ int main(int argc, char **argv)
     CASE(ticks_are_round_and_apart);
     CASE(numbers_enclose_the_data);
     CASE(a_long_sweep_gets_round_numbers);
+    CASE(numbers_have_room_at_every_height);
     return g_test_run();
 }

@@ -612,3 +612,11 @@ double axis_widest_tick(const PlotAxis *axis, double length, bool horizontal)
         widest = fmax(widest, frame_width(tick_at(ticks, i)->text));
     return widest;
 }
+
+double axis_numbers_width(const PlotAxis *axis, double least_height)
+{
+    double widest = axis_widest_tick(axis, least_height, false);
+    for (int height = FRAME_LONG_AXIS; height > least_height; height = height * 9 / 10)
+        widest = fmax(widest, axis_widest_tick(axis, height, false));
+    return widest;
+}

@@ -115,3 +115,6 @@ GArray *axis_ticks(const PlotAxis *axis, double length, bool horizontal);
 
 /* The width of the widest of these texts, mm. */
 double axis_widest_tick(const PlotAxis *axis, double length, bool horizontal);
+
+/* The same for a y axis whose height is not known yet.  An axis up to 14 has the tick 10.5 only at some heights. */
+double axis_numbers_width(const PlotAxis *axis, double least_height);

@@ -355,9 +355,7 @@ bool grid_place(PlotSheet *sheet, const Grid *grid)
     g_autoptr(GArray) ends = g_array_new(FALSE, FALSE, sizeof(FrameName));
     GridLayout layout = { .sheet = sheet, .grid = grid, .over = HEADROOM_MIN, .ends = ends };
 
-    double widest =
-        fmax(axis_widest_tick(grid->y, FRAME_LONG_AXIS, false), axis_widest_tick(grid->y, HEIGHT_MIN, false));
-    layout.left = FRAME_EDGE + widest + FRAME_TICK_GAP;
+    layout.left = FRAME_EDGE + axis_numbers_width(grid->y, HEIGHT_MIN) + FRAME_TICK_GAP;
     if (grid->aligned)
         layout.left = fmax(layout.left, ALIGNED);
 

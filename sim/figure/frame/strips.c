@@ -164,7 +164,7 @@ static void divide_width(Layout *layout)
     }
 
     double overhang = axis_widest_tick(figure->x, FRAME_LONG_AXIS, true) / 2;
-    double numbers = axis_widest_tick(figure->y, FRAME_LONG_AXIS, false);
+    double numbers = axis_numbers_width(figure->y, HEIGHT_MIN);
     double left = (layout->names > 0 ? layout->names + TEXT_GAP : 0) + numbers + FRAME_TICK_GAP;
     layout->box.left = FRAME_EDGE + fmax(left, overhang);
     layout->box.width = paper - layout->box.left - (layout->is_wide ? TEXT_GAP + values : overhang) - FRAME_EDGE;
