@@ -1,7 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Reads the keys of [plot] that choose among variants and swept values, and chooses the default x axis. */
-#include <string.h>
-
 #include "core/suggest.h"
 #include "failure/targets.h"
 #include "figure/plot_roles.h"

@@ -4,7 +4,6 @@
 #include <string.h>
 
 #include "core/suggest.h"
-#include "scenario/layers.h"
 #include "scenario/metrics.h"
 
 const Param case_params[] = { { "label", PARAM_TEXT, 0, "", 0, 0,

@@ -11,7 +11,6 @@
 #include "registry.h"
 #include "report/exposure/limits.h"
 #include "report/exposure/drawn_values.h"
-#include "report/exposure/written.h"
 #include "scenario/effect/effects.h"
 #include "scenario/sets/sets.h"
 

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "report/exposure/exposure.h"
 
-#include <math.h>
 #include <string.h>
 
 #include "report/exposure/chance.h"
