@@ -14,6 +14,15 @@ clean_up() { rm -rf "$scratch"; }
 work=$scratch
 . tests/cli/shipped
 
+# A scenario meets its goals.  Only in deployment.ini, each of the four designs is meant to miss one.
+shows_its_lesson() {
+    if [ "$1" = scenarios/deployment.ini ]; then
+        grep -qx 3 "$ran/status" && [ "$(grep -cE '^(broker|relays|tree|mesh) .* missed$' "$ran/out")" = 4 ]
+    else
+        grep -qx 0 "$ran/status"
+    fi
+}
+
 slow=
 [[ "$*" != *slow* ]] || slow=yes
 for scenario in scenarios/*.ini scenarios/*/*.ini; do
@@ -37,7 +46,7 @@ for scenario in scenarios/*.ini scenarios/*/*.ini; do
         outcome $? "tune $scenario"
         continue
     fi
-    shipped "$scenario" && grep -qx 0 "$ran/status"
+    shipped "$scenario" && shows_its_lesson "$scenario"
     status=$?
     sed 's/^/# /' "$ran/out" "$ran/err"
     outcome $status "run ${scenario#"$scratch"/}"
