@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //! Flooding as a plug-in in Rust, without crates:  rustc --edition 2021 --crate-type cdylib -O shout.rs
 //!
-//! The structs repeat those of contract 25 (core/variant.h and protocol/protocol.h).
+//! The structs repeat those of contract 26 (core/variant.h and protocol/protocol.h).
 #![allow(non_upper_case_globals)]
 use std::os::raw::{c_char, c_void};
 use std::ptr::null;
@@ -94,7 +94,7 @@ static SHOUT: Protocol = Protocol {
 };
 
 #[no_mangle]
-pub static banyan_contract: u32 = 25;
+pub static banyan_contract: u32 = 26;
 
 #[no_mangle]
 pub static banyan_protocols: [Option<&Protocol>; 2] = [Some(&SHOUT), None];

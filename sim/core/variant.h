@@ -30,7 +30,7 @@ typedef struct {
  *
  * With --threads, the functions of a plug-in can run at the same time for different nodes.  So they must not change
  * static variables, and a function of one node must not read what another node changes. */
-#define BANYAN_CONTRACT 25
+#define BANYAN_CONTRACT 26
 #define BANYAN_EXPORT __attribute__((visibility("default")))
 #define BANYAN_PLUGIN \
     extern BANYAN_EXPORT const unsigned banyan_contract; \
