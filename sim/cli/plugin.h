@@ -16,3 +16,6 @@ extern const GOptionEntry plugin_options[];
 /* Loads the files in `plugin_paths` and adds their protocols, overlays and other parts to the registry.  On failure,
  * returns false and sets *error. */
 bool plugins_load(GError **error);
+
+/* Adds the classes of a Python file, through the bridge in python/.  `path` is absolute. */
+bool plugin_python_load(const char *path, GError **error);

@@ -4,6 +4,7 @@
 
 #include "figure/view/rows.h"
 #include "figure/view/empirical.h"
+#include "figure/view/over_runs.h"
 #include "report/stored/account.h"
 
 #define OUTLIER_RATIO 3.0   /* a whisker becomes an arrow if it is so many times as long as all that remains */

@@ -46,7 +46,3 @@ void empirical_explain(PlotSheet *sheet, const Samples *samples, const Quantity 
 
 /* Says so if nodes that are down look idle in this quantity. */
 void empirical_remark_down(PlotSheet *sheet, const PlotRoles *roles, const Quantity *quantity);
-
-/* For runs(METRIC): sets the statistics of the caption, and says below the figure which runs have no value or only a
- * bound. */
-void over_runs_explain(PlotSheet *sheet, const PlotRoles *roles, const Quantity *quantity, LookForm form);

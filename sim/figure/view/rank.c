@@ -5,6 +5,7 @@
 #include "figure/view/curves.h"
 #include "figure/view/empirical.h"
 #include "figure/view/formulas.h"
+#include "figure/view/over_runs.h"
 
 enum { MOST_SETTINGS = 8, EVEN_RANKS = 300, MOST_TOLD = 3 };
 

@@ -103,6 +103,11 @@ Wording burden_wording(const OverviewColumn *column);
 char *answer_line(const Overview *overview, const OverviewColumn *column, Wording words, const GArray *group,
                   Doubts *doubts);
 
+/* ---- reversal.c ---- */
+
+/* Returns a sentence, which begins with a space, on where two of these variants have the proven reverse order; or "". */
+char *reversal_sentence(const Overview *overview, const OverviewColumn *column, const GArray *group);
+
 /* ---- quote_conditions.c ---- */
 
 typedef struct {
@@ -124,7 +129,7 @@ typedef struct {
 
 QuotedPoint answer_select_point(const Overview *overview);
 
-/* ---- course.c ---- */
+/* ---- course.c and lead.c ---- */
 
 void course_add(Document *document, const Overview *overview, const OverviewColumn *column, Doubts *doubts);
 
@@ -136,3 +141,6 @@ char *course_in_brief(const Overview *overview, const OverviewColumn *column, co
 
 /* Returns the first place with the best value; -1 if no row has a rank, or all are equal. */
 int course_best(const Overview *overview, const OverviewColumn *column, const Series *series);
+
+/* Returns NULL if no design is proven to lead anywhere. */
+char *lead_sentence(const Overview *overview, const OverviewColumn *column);
