@@ -45,10 +45,7 @@ typedef struct Ini {
 } Ini;
 
 /* Runs the next statement for each Section of an array, such as Ini.sections. */
-#define FOR_SECTIONS(section, sections) \
-    for (guint section##_at = 0, section##_once = 1; section##_once; section##_once = 0) \
-        for (const Section *section; section##_at < (sections)->len && (section = (sections)->pdata[section##_at]); \
-             section##_at++)
+#define FOR_SECTIONS(section, sections) FOR_POINTERS(Section, section, sections)
 
 /* Runs the next statement for each entry of a section.  The statement must not add or remove any there. */
 #define FOR_ENTRIES(entry, section) \

@@ -47,13 +47,20 @@ def test_no_suspicions_without_repair():
 
 
 def test_graceful_without_farewell():
-    for keys in "repair = grandparent", "recover = yes", "prune = yes":
-        status, shown = screen("check", tree(CHAIN, keys, LEAVES), "--strict")
-        check(status == 0 and "no farewell" in shown and "over = connection" in shown, f"a note with {keys}", shown)
+    status, shown = screen("check", tree(CHAIN, "repair = grandparent", LEAVES), "--strict")
+    check(status == 0 and "no farewell" in shown and "over = connection" in shown, "a note with repair", shown)
 
-    for keys in "repair = grandparent\nover = connection", "":
-        _, shown = screen("check", tree(CHAIN, keys, LEAVES))
-        check("no farewell" not in shown, "no note if connections close, or beside the warning", shown)
+    _, shown = screen("check", tree(CHAIN, "repair = grandparent\nover = connection", LEAVES))
+    check("no farewell" not in shown, "no note if connections close", shown)
+
+
+def test_graceful_without_detection():
+    """Only repair detects failures."""
+    for keys in "", "recover = yes", "prune = yes":
+        graceful = metrics(tree(CHAIN, keys, LEAVES))
+        status, shown = screen("check", "s.ini", "--strict")
+        check(status != 0 and "graceful" in shown and "no farewell" not in shown, f"only a warning with '{keys}'", shown)
+        equal(graceful, metrics(tree(CHAIN, keys, LEAVES.replace("100 %", "0 %"))), f"and no effect with '{keys}'")
 
 
 def test_copies_on_their_way_to_a_crashed_root():
