@@ -6,6 +6,7 @@
 #include "core/error.h"
 #include "core/spelling.h"
 #include "scenario/metrics.h"
+#include "scenario/range.h"
 
 enum { MIN_WIDTH = 50, MIN_HEIGHT = 30, MAX_SIDE = 1000 }; /* limits of the size of a figure, mm */
 enum { ONE_COLUMN_WIDTH = 85, TWO_COLUMN_WIDTH = 175 };    /* usual in a two-column paper, mm */
@@ -74,15 +75,10 @@ bool look_value(const char *text, double *value, Unit *unit)
 
 bool look_range(const char *text, LookRange *range, GError **error)
 {
-    g_auto(GStrv) ends = g_strsplit(text, "..", -1);
+    g_auto(GStrv) ends = range_ends(text);
     Unit first = UNIT_NONE;
-    bool valid = g_strv_length(ends) == 2 && look_value(g_strstrip(ends[0]), &range->low, &first) &&
-                 look_value(g_strstrip(ends[1]), &range->high, &range->unit);
-    if (valid && first == UNIT_NONE && range->unit != UNIT_NONE) { /* as in "90 .. 100 %" */
-        g_autofree char *whole = g_strconcat(ends[0], ends[1] + strspn(ends[1], "+-.0123456789"), NULL);
-        valid = look_value(whole, &range->low, &first);
-    }
-
+    bool valid = g_strv_length(ends) == 2 && look_value(ends[0], &range->low, &first) &&
+                 look_value(ends[1], &range->high, &range->unit);
     if (!valid || first != range->unit)
         return error_set(error, SIM_ERROR_SYNTAX,
                          "'%s' is not a range; write for example 0 .. 8, 90 %% .. 100 %% or "
