@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* What `tune` and `choose` say about goals, which are [expect] sections. */
 #pragma once
-#include "report/judge/proof.h"
+#include "report/goal/sentences.h"
 #include "scenario/plan.h"
 
 /* The remedy if a search fails for this reason. */
@@ -11,7 +11,7 @@
 bool goal_refuse_sockets(const Plan *plan, const char *command, GError **error);
 
 /* Returns "Not proven: 18 runs support …", for a judgement with a doubt.  Free it. */
-char *goal_unproven_text(const Judgement *judgement);
+char *goal_unproven_text(const Verdict *verdict);
 
 /* Returns the note on a goal that only a lower bound meets.  Free it. */
 char *goal_bound_note(const Expect *goal);

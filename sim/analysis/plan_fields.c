@@ -2,7 +2,7 @@
 #include "analysis/plan_fields.h"
 
 #include "analysis/tune/tuning.h"
-#include "report/judge/expectation.h"
+#include "report/goal/limit.h"
 #include "report/stored/planned.h"
 #include "report/stored/sweep.h"
 #include "report/summary/blocks.h"

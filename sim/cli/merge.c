@@ -60,7 +60,7 @@ static void tell(GError *problem, GError **error)
 }
 
 /* Prints what `run` prints.  The problems have the order in which they decide the exit status of `run`. */
-static bool conclude(Samples *samples, const Plan *plan, const GArray *verdicts, GError **error)
+static bool conclude(Samples *samples, const Plan *plan, const Goals *goals, GError **error)
 {
     GError *of_scenario = NULL, *of_expectations = NULL;
     g_auto(Inventory) inventory = inventory_read(samples->db);
@@ -69,7 +69,7 @@ static bool conclude(Samples *samples, const Plan *plan, const GArray *verdicts,
     if (inventory.first > plan->first_replication)
         g_printerr("note: the merged results begin with replication %" G_GUINT64_FORMAT ", not %u; is a directory "
                    "missing?\n", inventory.first, plan->first_replication);
-    (void)print_judged(plan, samples, verdicts, &(PrintOrder){ .results = directory }, &of_expectations);
+    (void)print_judged(plan, samples, goals, &(PrintOrder){ .results = directory }, &of_expectations);
 
     tell(of_scenario, error);
     tell(failures_of(samples, plan, &inventory), error);
@@ -89,8 +89,8 @@ static bool run(char **arguments, GError **error)
 
     g_autoptr(Plan) plan = repeat_plan(samples);
     if (!plan) return error_set(error, SIM_ERROR_RESULT, "%s: the stored scenario is damaged", arguments[0]);
-    g_autoptr(GArray) verdicts = export_finish(plan, samples, directory, error);
-    return verdicts && conclude(samples, plan, verdicts, error);
+    g_autoptr(Goals) goals = export_finish(plan, samples, directory, error);
+    return goals && conclude(samples, plan, goals, error);
 }
 
 const Command command_merge = {

@@ -19,7 +19,8 @@
 #include "report/summary/listing.h"
 #include "report/stored/settings.h"
 #include "report/summary/blocks.h"
-#include "report/judge/violation.h"
+#include "report/goal/sentences.h"
+#include "report/goal/violation.h"
 #include "scenario/ini.h"
 #include "scenario/metrics.h"
 
@@ -219,7 +220,7 @@ void print_findings(const Samples *samples, const GArray *findings, const GArray
     print_text(text, order);
 }
 
-static bool print_data(Samples *samples, const GArray *verdicts, const PrintOrder *order, GError **error)
+static bool print_data(Samples *samples, const Goals *goals, const PrintOrder *order, GError **error)
 {
     bool every = !order->metrics || order->all;
     g_autoptr(GArray) chosen = every ? NULL : print_metrics(samples, order, error);
@@ -227,17 +228,17 @@ static bool print_data(Samples *samples, const GArray *verdicts, const PrintOrde
     if (is_format(order, "none")) return true;
 
     g_autofree char *text =
-        is_format(order, "json") ? export_json(samples, chosen, verdicts) : export_csv(samples, chosen);
+        is_format(order, "json") ? export_json(samples, chosen, goals) : export_csv(samples, chosen);
     print_text(text, order);
     return true;
 }
 
-static bool print_listing(Samples *samples, const GArray *verdicts, const PrintOrder *order, GError **error)
+static bool print_listing(Samples *samples, const Goals *goals, const PrintOrder *order, GError **error)
 {
     g_autoptr(GArray) chosen = print_metrics(samples, order, error);
     if (!chosen) return false;
 
-    g_autoptr(Document) document = listing_document(samples, chosen, verdicts, asks_for_all(samples, order));
+    g_autoptr(Document) document = listing_document(samples, chosen, goals, asks_for_all(samples, order));
     print_document(document, order, samples, FORM_TEXT);
     return true;
 }
@@ -247,29 +248,29 @@ static bool prints_summary(const PrintOrder *order)
     return !print_is_data(order) && !order->all && !order->metrics;
 }
 
-/* Prints the results.  This can add metrics to `samples`.  `verdicts` are the checked expectations, or NULL.  If a
+/* Prints the results.  This can add metrics to `samples`.  `goals` are the checked expectations, or NULL.  If a
  * metric is unknown, returns false and sets *error (SIM_ERROR_UNKNOWN). */
-static bool print_results(Samples *samples, const GArray *verdicts, const PrintOrder *order, GError **error)
+static bool print_results(Samples *samples, const Goals *goals, const PrintOrder *order, GError **error)
 {
     if (prints_summary(order)) {
         /* Users' papers refer to the labels of the detailed tables. */
         bool has_details = order->details || print_style(order) != TABLE_PLAIN;
         g_autoptr(Summary) summary = has_details ? summary_new(samples) : summary_for_screen(samples, print_width());
-        g_autoptr(Document) document = summary_document(summary, verdicts, order->results, order->files);
+        g_autoptr(Document) document = summary_document(summary, goals, order->results, order->files);
         print_document(document, order, samples, FORM_TEXT);
         warnings_print(summary->notices);
         return true;
     }
 
-    if (!(print_is_data(order) ? print_data : print_listing)(samples, verdicts, order, error)) return false;
+    if (!(print_is_data(order) ? print_data : print_listing)(samples, goals, order, error)) return false;
     warnings_of_results(samples);
     return true;
 }
 
 /* Tells the first violations of guarantees.  In a format for programs, they go to standard error. */
-static void print_violations(Samples *samples, const Plan *plan, const GArray *verdicts, bool for_people)
+static void print_violations(Samples *samples, const Plan *plan, const Goals *goals, bool for_people)
 {
-    g_autoptr(GPtrArray) texts = violation_texts(samples, plan, verdicts);
+    g_autoptr(GPtrArray) texts = violation_texts(samples, plan, goals);
     (void)fflush(stdout);
     for (guint i = 0; i < texts->len; i++) {
         g_autoptr(GString) lines = g_string_new("\n");
@@ -280,15 +281,15 @@ static void print_violations(Samples *samples, const Plan *plan, const GArray *v
     }
 }
 
-bool print_judged(const Plan *plan, Samples *samples, const GArray *verdicts, const PrintOrder *order, GError **error)
+bool print_judged(const Plan *plan, Samples *samples, const Goals *goals, const PrintOrder *order, GError **error)
 {
-    if (!print_results(samples, verdicts, order, error)) return false;
-    print_violations(samples, plan, verdicts, is_format(order, "table"));
-    if (!verdicts) return true;
+    if (!print_results(samples, goals, order, error)) return false;
+    print_violations(samples, plan, goals, is_format(order, "table"));
+    if (!goals) return true;
 
-    g_autoptr(GPtrArray) notes = expectation_notes(plan, samples, verdicts);
+    g_autoptr(GPtrArray) notes = goals_notes(goals);
     print_notes(notes, NULL);
-    GError *broken = expectation_error(plan, samples, verdicts, prints_summary(order));
+    GError *broken = goals_error(goals, prints_summary(order));
     if (!broken) return true;
     fflush(stdout);
     g_propagate_error(error, broken);

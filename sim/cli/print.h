@@ -6,6 +6,7 @@
 #include "report/judge/baseline.h"
 #include "report/stored/samples.h"
 #include "report/document/document.h"
+#include "report/goal/goals.h"
 
 typedef struct {
     const char *results;        /* their directory */
@@ -69,8 +70,8 @@ bool is_results(const char *path);
 GArray *print_metrics(Samples *samples, const PrintOrder *order, GError **error);
 
 /* Like print_results(), followed by the violations of guarantees and the warnings about expectations.  If one of
- * `verdicts` (may be NULL) has failed, returns false and sets *error (SIM_ERROR_EXPECTATION). */
-bool print_judged(const Plan *plan, Samples *samples, const GArray *verdicts, const PrintOrder *order, GError **error);
+ * `goals` (may be NULL) has failed, returns false and sets *error (SIM_ERROR_EXPECTATION). */
+bool print_judged(const Plan *plan, Samples *samples, const Goals *goals, const PrintOrder *order, GError **error);
 
 /* Returns the width of the terminal in columns; 80 if standard output is not a terminal. */
 guint print_width(void);

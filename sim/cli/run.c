@@ -68,7 +68,7 @@ static void print_effort(const Outcome *outcome, const char *place)
 static bool report(const ResultsSource *source, GError **error)
 {
     const Simulated *simulated = &source->simulated;
-    if (!only) return print_judged(source->plan, simulated->samples, simulated->verdicts, &order, error);
+    if (!only) return print_judged(source->plan, simulated->samples, simulated->goals, &order, error);
 
     uint64_t run;
     if (!numbering_find(source->plan, only, &run, error)) return false;

@@ -57,19 +57,19 @@ static bool read_samples(Simulated *simulated, const Experiment *experiment, GEr
 }
 
 /* Returns the verdicts.  With many rows, writing the exports takes longer than all else, so current ones stay. */
-static GArray *judge_and_export(const Simulated *simulated, const Experiment *experiment, GError **error)
+static Goals *judge_and_export(const Simulated *simulated, const Experiment *experiment, GError **error)
 {
     const Plan *plan = experiment->plan;
     g_autofree char *options = experiment->overrides ? g_strjoinv("\n", (char **)experiment->overrides) : g_strdup("");
     g_autofree char *view =
         g_strdup_printf("%u to %u\n%s\n%s", simulated->outcome.first, simulated->outcome.last, options, plan->text);
     if (outputs_have_exports(experiment->directory, view))
-        return expectation_judge(plan, simulated->samples);
+        return goals_judge(plan, simulated->samples);
 
-    GArray *verdicts = export_finish(plan, simulated->samples, experiment->directory, error);
-    if (verdicts)
+    Goals *goals = export_finish(plan, simulated->samples, experiment->directory, error);
+    if (goals)
         outputs_record_exports(experiment->directory, view);
-    return verdicts;
+    return goals;
 }
 
 bool simulate(Simulated *simulated, const Experiment *experiment, DrawingLock *lock, GError **error)
@@ -81,13 +81,13 @@ bool simulate(Simulated *simulated, const Experiment *experiment, DrawingLock *l
     if (!drawing_lock_share(lock, experiment->directory, error) || !read_samples(simulated, experiment, error))
         return false;
 
-    simulated->verdicts = judge_and_export(simulated, experiment, error);
-    return simulated->verdicts != NULL;
+    simulated->goals = judge_and_export(simulated, experiment, error);
+    return simulated->goals != NULL;
 }
 
 void simulated_clear(Simulated *simulated)
 {
-    g_clear_pointer(&simulated->verdicts, g_array_unref);
+    g_clear_pointer(&simulated->goals, goals_free);
     g_clear_pointer(&simulated->samples, samples_free);
     outcome_clear(&simulated->outcome);
 }

@@ -3,12 +3,12 @@
 #pragma once
 #include "experiment/drawing_lock.h"
 #include "experiment/experiment.h"
-#include "report/stored/samples.h"
+#include "report/goal/goals.h"
 
 typedef struct {
     Outcome outcome;
     Samples *samples;
-    GArray *verdicts; /* of the expectations */
+    Goals *goals;
 } Simulated;
 
 /* Failed runs are no error; Outcome.problem lists them.  Afterwards, *lock keeps the results from being replaced. */

@@ -88,8 +88,8 @@ static bool run(char **arguments, GError **error)
     if (!tuning_search(&experiment, plan, metric ? metric : "messages", &tuning, error))
         return false;
 
-    g_autoptr(GArray) verdicts = export_finish(plan, tuning.samples, place, error);
-    if (!verdicts)
+    g_autoptr(Goals) goals = export_finish(plan, tuning.samples, place, error);
+    if (!goals)
         return false;
 
     g_autoptr(Document) document = question_wants_json() ? NULL : tuning_screen(&tuning);

@@ -3,7 +3,7 @@
 
 #include "experiment/outputs.h"
 #include "report/format/latex.h"
-#include "report/judge/goal_rows.h"
+#include "report/goal/goals.h"
 #include "report/setup/setup.h"
 #include "report/stored/comment.h"
 #include "report/stored/repeat.h"
@@ -51,8 +51,8 @@ bool plot_write_table(const char *directory, const Samples *samples, GError **er
 bool plot_write_goals(const char *directory, Samples *samples, GError **error)
 {
     g_autoptr(Plan) plan = goals_form_table(samples) ? repeat_plan_if_expecting(samples) : NULL;
-    g_autoptr(GArray) verdicts = plan ? expectation_judge(plan, samples) : NULL;
-    g_autoptr(Document) table = goal_table_alone(samples, verdicts);
+    g_autoptr(Goals) goals = plan ? goals_judge(plan, samples) : NULL;
+    g_autoptr(Document) table = goal_table_alone(goals);
     return !table || write_table(directory, "goals", samples, table, error);
 }
 

@@ -5,16 +5,16 @@
  * CSV and null in JSON. */
 #pragma once
 #include "report/judge/comparison.h"
-#include "report/judge/expectation.h"
+#include "report/goal/goals.h"
 #include "report/stored/samples.h"
 
 /* The text of summary.csv: one line per variant, sweep point and metric (RFC 4180).  `chosen` has the metrics (guint);
  * NULL: all.  Free the text. */
 char *export_csv(const Samples *samples, const GArray *chosen);
 
-/* The same for summary.json.  It also contains the differences between all variants and the first one.  `verdicts`
- * comes from expectation_judge(), or is NULL. */
-char *export_json(const Samples *samples, const GArray *chosen, const GArray *verdicts);
+/* The same for summary.json.  It also contains the differences between all variants and the first one.  `goals` may
+ * be NULL. */
+char *export_json(const Samples *samples, const GArray *chosen, const Goals *goals);
 
 /* Writes comparisons (a GArray of Finding) as CSV or JSON, one record for each.  `findings` has the differences of
  * the means, and `pooled` the same comparisons by DIFFERENCE_REPORTED; only costs get its fields.  Unless `baseline`
@@ -32,11 +32,11 @@ char *export_quantiles(const Samples *samples);
 
 /* Writes summary.csv, summary.json, runs.csv and quantiles.csv into the directory, and the verdicts into results.db.
  * Returns false and sets *error if a file cannot be written. */
-bool export_write(const Samples *samples, const char *directory, const GArray *verdicts, GError **error);
+bool export_write(const Samples *samples, const char *directory, const Goals *goals, GError **error);
 
 /* Ends every command that stores runs: judges the goals, and writes the exports.  Returns the verdicts; NULL after a
  * failure. */
-GArray *export_finish(const Plan *plan, Samples *samples, const char *directory, GError **error);
+Goals *export_finish(const Plan *plan, Samples *samples, const char *directory, GError **error);
 
 /* Writes the table `percentile`, from which the view `summary` takes the pooled percentiles.  SQL cannot compute them.
  * It covers all stored runs, even if `samples` does not.  Leaves the file alone if the table is up to date, or if its

@@ -22,8 +22,10 @@ typedef struct {
 } Point;
 
 typedef enum { EXPECT_EQ, EXPECT_NE, EXPECT_LT, EXPECT_LE, EXPECT_GT, EXPECT_GE, EXPECT_WITHIN } ExpectOp;
+typedef enum { PERIOD_EVERY_WINDOW, PERIOD_WHOLE_STREAM } ExpectPeriod;
 
 typedef struct {
+    const struct Plan *plan;    /* that has this section */
     char *name, *metric;
     char *of;                   /* variant to check; NULL: all variants */
     char *against;              /* variant whose value is subtracted before the check; NULL: none */
@@ -32,6 +34,7 @@ typedef struct {
     /* How to combine the replications. 0: mean of their values; 1: sum of numerators / sum of denominators. */
     int pooled;
     int op;                     /* a value of ExpectOp */
+    int period;                 /* a value of ExpectPeriod */
     double value;               /* number to compare with; for EXPECT_WITHIN: lower limit */
     double high;                /* only for EXPECT_WITHIN: upper limit */
     int line;
@@ -39,7 +42,7 @@ typedef struct {
 
 typedef struct Layers Layers;
 
-typedef struct {
+typedef struct Plan {
     char *path;                 /* absolute path of the file */
     char *stem;                 /* name of the file without .ini, for example "tree-vs-mesh" */
     char *text;                 /* content of the file */

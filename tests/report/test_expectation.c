@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-#include "report/judge/expectation.h"
+#include "report/goal/sentences.h"
 
 #include "invented.h"
 #include "results.h"
@@ -56,8 +56,8 @@ static void operators(Results *results, gconstpointer unused)
                           .value = rows[i].value, .high = rows[i].high, .line = 12 };
         g_ptr_array_set_size(results->plan->expects, 0);
         g_ptr_array_add(results->plan->expects, &expect);
-        g_autoptr(GArray) verdicts = expectation_judge(results->plan, samples);
-        const Verdict *verdict = &g_array_index(verdicts, Verdict, 0);
+        g_autoptr(Goals) verdicts = goals_judge(results->plan, samples);
+        const Goal *verdict = verdicts->all->pdata[0];
         g_test_message("row %zu", i);
         g_assert_true(verdict->holds == rows[i].holds);
         if (isnan(rows[i].observed)) g_assert_true(isnan(verdict->quoted.observed.value));
@@ -75,11 +75,11 @@ static void a_failure_is_reported_with_its_line(Results *results, gconstpointer 
     Expect bad = { .name = (char *)"few-hops", .metric = metric, .op = EXPECT_LT, .value = 5, .line = 31 };
     Expect good = { .name = (char *)"some", .metric = metric, .op = EXPECT_GT, .value = 1, .line = 35 };
     g_ptr_array_add(results->plan->expects, &good);
-    g_autoptr(GArray) fine = expectation_judge(results->plan, samples);
-    g_assert_null(expectation_error(results->plan, samples, fine, false));
+    g_autoptr(Goals) fine = goals_judge(results->plan, samples);
+    g_assert_null(goals_error(fine, false));
     g_ptr_array_add(results->plan->expects, &bad);
-    g_autoptr(GArray) verdicts = expectation_judge(results->plan, samples);
-    g_autoptr(GError) error = expectation_error(results->plan, samples, verdicts, false);
+    g_autoptr(Goals) verdicts = goals_judge(results->plan, samples);
+    g_autoptr(GError) error = goals_error(verdicts, false);
     g_assert_error(error, SIM_ERROR, SIM_ERROR_EXPECTATION);
     g_assert_cmpint(sim_error_status(error), ==, 3);
     g_assert_cmpstr(error->message, ==, "/nowhere/two.ini:31: [expect few-hops] hops_mean is not met: 41.7 % arrive; "
@@ -104,10 +104,10 @@ static void differences_between_variants(Results *results, gconstpointer unused)
                           .high = rows[i].high, .against = (char *)"tree" };
         g_ptr_array_set_size(results->plan->expects, 0);
         g_ptr_array_add(results->plan->expects, &expect);
-        g_autoptr(GArray) verdicts = expectation_judge(results->plan, samples);
+        g_autoptr(Goals) verdicts = goals_judge(results->plan, samples);
         g_test_message("row %zu", i);
-        g_assert_true(g_array_index(verdicts, Verdict, 0).holds == rows[i].holds);
-        g_autoptr(GError) error = expectation_error(results->plan, samples, verdicts, false);
+        g_assert_true(((const Goal *)verdicts->all->pdata[0])->holds == rows[i].holds);
+        g_autoptr(GError) error = goals_error(verdicts, false);
         g_assert_true(!error == rows[i].holds);
         if (error) g_assert_nonnull(strstr(error->message, "delivery_ratio difference to tree is 0.5 (95 % confidence interval "));
         g_ptr_array_set_size(results->plan->expects, 0);
@@ -136,8 +136,8 @@ static void a_missed_difference_says_if_either_cost_is_cut(Results *results, gco
 
     EACH_ROW (row, rows) {
         g_autoptr(Samples) samples = invent(row->results);
-        g_autoptr(GArray) verdicts = expectation_judge(results->plan, samples);
-        g_autoptr(GError) error = expectation_error(results->plan, samples, verdicts, false);
+        g_autoptr(Goals) verdicts = goals_judge(results->plan, samples);
+        g_autoptr(GError) error = goals_error(verdicts, false);
         g_assert_error(error, SIM_ERROR, SIM_ERROR_EXPECTATION);
         g_test_message("%s", error->message);
         g_assert_cmpint(strstr(error->message, ONLY_LOWER_BOUND) != NULL, ==, row->is_cut);

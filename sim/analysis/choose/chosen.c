@@ -148,8 +148,8 @@ static bool write_answer(const Choice *choice, const char *directory, const char
         return false;
 
     g_autoptr(Samples) samples = samples_read(directory, SAMPLES_ALL, error);
-    g_autoptr(GArray) verdicts = samples ? export_finish(plan, samples, directory, error) : NULL;
-    return verdicts != NULL;
+    g_autoptr(Goals) goals = samples ? export_finish(plan, samples, directory, error) : NULL;
+    return goals != NULL;
 }
 
 static bool has_other_answer(const char *directory, const char *text)

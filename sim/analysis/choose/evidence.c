@@ -30,7 +30,7 @@ bool evidence_read(const Contender *contender, const Setup *setup, const GPtrArr
 }
 
 /* If the written workload is too short for a measure of load, the longer stream gives it. */
-static Judgement judge_load(const Contender *contender, const Setup *setup, const GPtrArray *runs, const Expect *goal)
+static Verdict judge_load(const Contender *contender, const Setup *setup, const GPtrArray *runs, const Expect *goal)
 {
     g_autoptr(GPtrArray) longer = g_ptr_array_new();
     for (guint i = 0; i < runs->len; i++) {
@@ -40,21 +40,21 @@ static Judgement judge_load(const Contender *contender, const Setup *setup, cons
 
     g_autoptr(Samples) samples = NULL;
     if (!evidence_read(contender, setup, longer, &samples, NULL) || !samples)
-        return (Judgement){ .verdict.judged.value = NAN };
+        return (Verdict){ .deciding.judged.value = NAN };
     return goal_judge(goal, samples, (RowId){ 0, 0 });
 }
 
-static void evidence_add(Evidence *evidence, const Judgement *judgement)
+static void evidence_add(Evidence *evidence, const Verdict *verdict)
 {
-    const RowVerdict *verdict = &judgement->verdict;
-    evidence->shortfall += goal_shortfall(&verdict->goal, verdict->lacks_end ? INFINITY : verdict->judged.value);
-    evidence->is_too_close |= judgement->is_too_close;
-    if (judgement->doubt == DOUBT_BOUND)
-        evidence->bound_goal = judgement->expect;
+    const GoalCondition *condition = &verdict->deciding;
+    evidence->shortfall += goal_shortfall(&condition->goal, condition->lacks_end ? INFINITY : condition->judged.value);
+    evidence->is_too_close |= verdict->is_too_close;
+    if (verdict->doubt == DOUBT_BOUND)
+        evidence->bound_goal = verdict->expect;
 
     bool is_first = evidence->unproven.doubt == DOUBT_NONE;
-    if (judgement_lacks_runs(judgement) && (is_first || judgement->runs_needed > evidence->unproven.runs_needed))
-        evidence->unproven = *judgement;
+    if (verdict_lacks_runs(verdict) && (is_first || verdict->runs_needed > evidence->unproven.runs_needed))
+        evidence->unproven = *verdict;
 }
 
 /* Runs that cannot be read miss the goals.  The error shows when the standing is read for the answer. */
@@ -68,10 +68,10 @@ static Evidence evidence_new(const Contender *contender, const Setup *setup, con
     const GPtrArray *goals = contender->question->base->expects;
     for (guint i = 0; i < goals->len; i++) {
         const Expect *goal = goals->pdata[i];
-        Judgement judgement = goal_judge(goal, samples, (RowId){ 0, 0 });
-        if (!judgement.verdict.judged.count && metric_is_of_load(goal->metric))
-            judgement = judge_load(contender, setup, runs, goal);
-        evidence_add(&evidence, &judgement);
+        Verdict verdict = goal_judge(goal, samples, (RowId){ 0, 0 });
+        if (!verdict.deciding.judged.count && metric_is_of_load(goal->metric))
+            verdict = judge_load(contender, setup, runs, goal);
+        evidence_add(&evidence, &verdict);
     }
     return evidence;
 }

@@ -4,11 +4,11 @@
 #include "analysis/choose/contender.h"
 #include "analysis/choose/goals.h"
 
-/* What the judge (report/judge/proof.h) says about some runs, for all goals together. */
+/* What the judge (report/goal/verdict.h) says about some runs, for all goals together. */
 typedef struct {
     double shortfall;         /* as in goals.h */
-    bool is_too_close;        /* as in Judgement, for some goal */
-    Judgement unproven;       /* of the goal with a doubt that needs the most runs; DOUBT_NONE if there is none */
+    bool is_too_close;        /* as in Verdict, for some goal */
+    Verdict unproven;         /* of the goal with a doubt that needs the most runs; DOUBT_NONE if there is none */
     const Expect *bound_goal; /* an upper limit that only a lower bound meets; else NULL */
 } Evidence;
 

@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "core/error.h"
-#include "report/judge/time_goal.h"
+#include "report/goal/time_goal.h"
 #include "scenario/defaults/transport.h"
 #include "scenario/own/time_metrics.h"
 

@@ -5,7 +5,7 @@
 
 #include "analysis/choose/choice.h"
 #include "report/stored/final_losses.h"
-#include "report/judge/goal_parts.h"
+#include "report/goal/condition.h"
 #include "report/stored/headline.h"
 #include "report/format/json.h"
 #include "report/format/layout.h"
@@ -98,9 +98,9 @@ static void add_headline(GString *text, const Choice *choice)
     const Standing *best = choice->standings;
     if (evidence_lacks_runs(best->proof) && is_interruption(best->proof.unproven.expect->metric) &&
         best->proof.unproven.doubt == DOUBT_CHANCE) {
-        add_possible_interruption(text, best->proof.unproven.verdict.judged.high);
+        add_possible_interruption(text, best->proof.unproven.deciding.judged.high);
     } else if (evidence_lacks_runs(best->proof) || best->proof.bound_goal) {
-        Judgement bound = { .expect = best->proof.bound_goal, .doubt = DOUBT_BOUND };
+        Verdict bound = { .expect = best->proof.bound_goal, .doubt = DOUBT_BOUND };
         g_autofree char *doubt = goal_unproven_text(best->proof.bound_goal ? &bound : &best->proof.unproven);
         g_string_append_printf(text, "  %s", doubt);
     }
@@ -172,7 +172,7 @@ static double goal_value(const Choice *choice, const Standing *standing, guint i
     if (!standing->samples || metric_is_of_load(goal->metric))
         return standing_mean(standing, goal->metric);
 
-    RowVerdict verdict = expectation_in_row(goal, standing->samples, (RowId){ 0, 0 });
+    GoalCondition verdict = expectation_in_row(goal, standing->samples, (RowId){ 0, 0 });
     return verdict.lacks_end ? NAN : verdict.observed.value;
 }
 

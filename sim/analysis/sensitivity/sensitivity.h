@@ -10,7 +10,7 @@
 #include "analysis/sensitivity/sensitivity_runs.h"
 #include "core/owner.h"
 #include "report/document/document.h"
-#include "report/judge/proof.h"
+#include "report/goal/verdict.h"
 
 /* The number of keys that are tested with new seeds: for the answer, and in addition for the latency.  Further keys are
  * tested only if their effect is striking. */
@@ -60,7 +60,7 @@ typedef struct Sensitivity {
     const char *latency_metric; /* gets a second answer from the same screening runs; NULL: none */
     bool is_second;             /* this is such an answer */
 
-    GArray *goals; /* array of Judgement, from sensitivity_judge(); the rows are those of the plan */
+    GArray *goals; /* array of Verdict, from sensitivity_judge(); the rows are those of the plan */
 
     /* sensitivity_search() sets these members. */
     Owner *owner;            /* of them, and of the arrays of all effects */

@@ -409,10 +409,10 @@ static void add_goals(JsonBuilder *json, const Sensitivity *sensitivity)
 {
     json_add(json, "goals: [");
     for (guint i = 0; i < sensitivity->goals->len; i++) {
-        const Judgement *judgement = &g_array_index(sensitivity->goals, Judgement, i);
+        const Verdict *judgement = &g_array_index(sensitivity->goals, Verdict, i);
         json_add(json, "{ goal: %s, variant: %s, holds: %b", judgement->expect->name,
-                 sensitivity->plan->variants[judgement->verdict.row.variant], judgement->verdict.holds);
-        json_add(json, "proven: %b }", judgement->verdict.holds && judgement->is_proven);
+                 sensitivity->plan->variants[judgement->deciding.row.variant], judgement->deciding.holds);
+        json_add(json, "proven: %b }", judgement->deciding.holds && judgement->is_proven);
     }
     json_add(json, "]");
 }

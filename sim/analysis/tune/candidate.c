@@ -4,7 +4,7 @@
 #include <math.h>
 
 #include "core/declared.h"
-#include "report/judge/expectation.h"
+#include "report/goal/condition.h"
 #include "report/judge/flaw.h"
 #include "report/judge/overload.h"
 #include "report/stored/absence.h"
@@ -48,9 +48,9 @@ static bool excludes(const Expect *goal, double low, double high)
     return (goal->op != EXPECT_EQ && goal->op != EXPECT_WITHIN) || goal->value < low || goal->value > high;
 }
 
-static bool is_unprovable(const Tuner *tuner, const Judgement *judgement)
+static bool is_unprovable(const Tuner *tuner, const Verdict *verdict)
 {
-    return judgement->runs_least > tuner->most;
+    return verdict->runs_least > tuner->most;
 }
 
 static Estimate estimate_to_drop(Evidence evidence, const Expect *goal)
@@ -62,35 +62,34 @@ static Estimate estimate_to_drop(Evidence evidence, const Expect *goal)
 }
 
 /* Turns the verdict on a goal into a state of the search, which also needs enough runs. */
-static CandidateState state_for(const Tuner *tuner, const Candidate *setting, Evidence evidence,
-                                const Judgement *judgement)
+static CandidateState state_for(const Tuner *tuner, const Candidate *setting, Evidence evidence, const Verdict *verdict)
 {
-    const RowVerdict *verdict = &judgement->verdict;
+    const GoalCondition *condition = &verdict->deciding;
     uint32_t runs = setting->runs - setting->unseen;
-    if (verdict->lacks_end)
+    if (condition->lacks_end)
         return CANDIDATE_MISSES;
-    if (!verdict->judged.count)
+    if (!condition->judged.count)
         return runs >= LEAST_RUNS ? CANDIDATE_MISSES : CANDIDATE_OPEN;
 
-    bool is_exact = goal_is_exact(&verdict->goal);
+    bool is_exact = goal_is_exact(&condition->goal);
     uint32_t enough = is_exact ? tuner->exact_runs : MIN(LEAST_RUNS, tuner->most);
-    if (verdict->holds && !judgement_lacks_runs(judgement)) {
-        CandidateState final = judgement->is_proven ? CANDIDATE_MEETS : CANDIDATE_UNPROVEN;
+    if (condition->holds && !verdict_lacks_runs(verdict)) {
+        CandidateState final = verdict->is_proven ? CANDIDATE_MEETS : CANDIDATE_UNPROVEN;
         return runs >= enough ? final : CANDIDATE_OPEN;
     }
 
-    if (!verdict->holds) {
-        Estimate wide = estimate_to_drop(evidence, judgement->expect);
+    if (!condition->holds) {
+        Estimate wide = estimate_to_drop(evidence, verdict->expect);
         bool equal_by_chance = wide.low == wide.high && runs < enough;
-        if (is_exact || (excludes(&verdict->goal, wide.low, wide.high) && !equal_by_chance))
+        if (is_exact || (excludes(&condition->goal, wide.low, wide.high) && !equal_by_chance))
             return CANDIDATE_MISSES;
     }
 
     /* In the search, a goal that cannot be proven gets as many runs as one of exactly 100 %. */
-    bool ends_early = is_unprovable(tuner, judgement) && !setting->unseen;
+    bool ends_early = is_unprovable(tuner, verdict) && !setting->unseen;
     if (runs < (ends_early ? tuner->exact_runs : setting->most))
         return CANDIDATE_OPEN;
-    return verdict->holds && judgement->runs_needed > 0 ? CANDIDATE_UNPROVEN : CANDIDATE_CLOSE;
+    return condition->holds && verdict->runs_needed > 0 ? CANDIDATE_UNPROVEN : CANDIDATE_CLOSE;
 }
 
 static bool is_worse(CandidateState state, CandidateState than)
@@ -100,37 +99,37 @@ static bool is_worse(CandidateState state, CandidateState than)
     return ranks[state] > ranks[than];
 }
 
-static bool is_same_for_all_seeds(const Samples *samples, const RowVerdict *verdict)
+static bool is_same_for_all_seeds(const Samples *samples, const GoalCondition *condition)
 {
-    const Expect *goal = &verdict->goal;
-    RowId row = verdict->row;
+    const Expect *goal = &condition->goal;
+    RowId row = condition->row;
     int base = goal->against ? samples_find(samples->variants, goal->against) : (int)row.variant;
-    if (verdict->is_of_share || base < 0)
-        return verdict->judged.exact;
+    if (condition->is_of_share || base < 0)
+        return condition->judged.exact;
 
     return samples_exposure(samples, row, goal->metric).is_deterministic &&
            samples_exposure(samples, (RowId){ (guint)base, row.point }, goal->metric).is_deterministic &&
-           estimate_is_constant(&verdict->judged);
+           estimate_is_constant(&condition->judged);
 }
 
 /* Makes the verdict on a goal that of the setting, if it is the first or the worst so far. */
 static void judge_goal(const Tuner *tuner, Candidate *setting, Evidence evidence, const Expect *goal)
 {
-    Judgement judgement = goal_judge(goal, evidence.samples, evidence.row);
-    CandidateState state = state_for(tuner, setting, evidence, &judgement);
-    setting->unprovable |= is_unprovable(tuner, &judgement);
+    Verdict verdict = goal_judge(goal, evidence.samples, evidence.row);
+    CandidateState state = state_for(tuner, setting, evidence, &verdict);
+    setting->unprovable |= is_unprovable(tuner, &verdict);
     setting->has_exact_goal |= goal_is_exact(goal);
-    setting->needs_bound |= goal_is_exact(&judgement.verdict.goal) && !judgement.verdict.judged.exact;
-    setting->is_exact &= is_same_for_all_seeds(evidence.samples, &judgement.verdict);
-    if (judgement.doubt == DOUBT_BOUND)
+    setting->needs_bound |= goal_is_exact(&verdict.deciding.goal) && !verdict.deciding.judged.exact;
+    setting->is_exact &= is_same_for_all_seeds(evidence.samples, &verdict.deciding);
+    if (verdict.doubt == DOUBT_BOUND)
         setting->cut_goal = goal;
     if (!is_worse(state, setting->state))
         return;
 
     setting->state = state;
     setting->goal = goal;
-    setting->judgement = judgement;
-    setting->cases = judgement.verdict.is_of_cases ? judgement.verdict.judged : (Estimate){ 0 };
+    setting->verdict = verdict;
+    setting->cases = verdict.deciding.is_of_cases ? verdict.deciding.judged : (Estimate){ 0 };
 }
 
 const SweepKey *tuning_key(const Tuning *tuning)
@@ -223,17 +222,17 @@ static void mark_bound(Estimate *value, const Samples *samples, RowId row, const
 /* Sets the values of a setting for the goal that decides, from all its runs. */
 static void describe_goal(const Samples *samples, Candidate *setting, RowId row)
 {
-    RowVerdict verdict = expectation_in_row(setting->goal, samples, row);
-    bool lacks_end = setting->judgement.verdict.lacks_end;
-    setting->value = lacks_end ? (Estimate){ .value = NAN, .low = NAN, .high = NAN } : verdict.observed;
+    GoalCondition condition = expectation_in_row(setting->goal, samples, row);
+    bool lacks_end = setting->verdict.deciding.lacks_end;
+    setting->value = lacks_end ? (Estimate){ .value = NAN, .low = NAN, .high = NAN } : condition.observed;
     mark_bound(&setting->value, samples, row, setting->goal);
-    setting->in_all_runs = verdict;
+    setting->in_all_runs = condition;
 
-    const char *metric = verdict.metric;
+    const char *metric = condition.metric;
     if (metric_is_delivery_latency(measure_find(metric)))
         metric = metric_cases(measure_find(metric))->share;
     setting->absence = setting->value.count ? NULL : absence_reason(samples, row, metric);
-    if (verdict.lacks_receivers)
+    if (condition.lacks_receivers)
         setting->absence = ABSENCE_RECEIVER;
 }
 
@@ -266,7 +265,7 @@ void candidate_judge(const Tuner *tuner, Candidate *setting)
         setting->state = CANDIDATE_CLOSE;
     judge_load(tuning, setting, row);
 
-    setting->few_crashes = setting->state == CANDIDATE_UNPROVEN && judgement_lacks_runs(&setting->judgement) &&
+    setting->few_crashes = setting->state == CANDIDATE_UNPROVEN && verdict_lacks_runs(&setting->verdict) &&
                            validity_lacks_crashes(tuning->samples, row);
     if (setting->goal)
         describe_goal(tuning->samples, setting, row);

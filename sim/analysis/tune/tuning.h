@@ -5,7 +5,7 @@
  * confidence intervals lie on one side of each goal.  The winner must meet the goals again in many replications that
  * the search has not seen, because a few dozen runs can lack a rare failure that no interval allows for.
  * Decisions depend only on the values of the runs, so a resumed search ends as an unbroken one.
- * A goal on a metric that counts only some cases also needs enough of the cases (report/judge/expectation.h).
+ * A goal on a metric that counts only some cases also needs enough of the cases (report/goal/condition.h).
  *
  * A setting is a variant at a sweep point.  Cases are the events that a metric could cover; for example, the latency
  * covers only the successful ones of all expected deliveries. */
@@ -33,27 +33,27 @@ typedef struct {
     RowId row;    /* in Tuning.samples */
     bool has_row; /* false if it has no finished run */
     CandidateState state;
-    uint32_t runs;          /* its replications 0 to runs - 1 are judged, counted from first-replication */
-    uint32_t unseen;        /* the replications from this one on confirm it; 0: it is not being confirmed */
-    uint32_t most;          /* the largest number of runs for its search, or for its confirmation */
-    bool has_budget;        /* the budget of events has lowered that number */
-    bool is_exact;          /* every seed gives the same values for its goals, so it needs no confirmation */
-    Estimate cost;          /* as `run` shows it: a cost per delivery is pooled */
-    Estimate mean_cost;     /* the mean over the runs */
-    bool cost_is_bound;     /* it has a flaw FOR_COST */
-    const Expect *goal;     /* the goal that it misses; else one that is undecided; else its first; may be NULL */
-    Estimate value;         /* its value for that goal, in all its runs */
-    RowVerdict in_all_runs; /* for that goal; it has the share in time, if `goal` limits a percentile */
-    Estimate cases;         /* the share of the cases that the metric of `goal` counts, if that is what decides;
+    uint32_t runs;             /* its replications 0 to runs - 1 are judged, counted from first-replication */
+    uint32_t unseen;           /* the replications from this one on confirm it; 0: it is not being confirmed */
+    uint32_t most;             /* the largest number of runs for its search, or for its confirmation */
+    bool has_budget;           /* the budget of events has lowered that number */
+    bool is_exact;             /* every seed gives the same values for its goals, so it needs no confirmation */
+    Estimate cost;             /* as `run` shows it: a cost per delivery is pooled */
+    Estimate mean_cost;        /* the mean over the runs */
+    bool cost_is_bound;        /* it has a flaw FOR_COST */
+    const Expect *goal;        /* the goal that it misses; else one that is undecided; else its first; may be NULL */
+    Estimate value;            /* its value for that goal, in all its runs */
+    GoalCondition in_all_runs; /* for that goal; it has the share in time, if `goal` limits a percentile */
+    Estimate cases;            /* the share of the cases that the metric of `goal` counts, if that is what decides;
                                  * else its count is 0 */
-    Judgement judgement;    /* of `goal` or `cases`, in the runs that decide */
-    bool unprovable;        /* not even replications-max runs without a miss could prove one of its goals */
-    bool overloaded;        /* by the rule of report/judge/overload.h, whatever its state */
-    bool few_crashes;       /* it is not proven, because too few runs have sampled a crash */
-    const char *absence;    /* why no run has a delivery to count (report/stored/absence.h); else NULL */
-    bool has_exact_goal;    /* one of exactly 0 or 100 % */
-    bool needs_bound;       /* the value for such a goal may depend on chance */
-    const Expect *cut_goal; /* an upper limit whose metric is only a lower bound; else NULL */
+    Verdict verdict;           /* of `goal` or `cases`, in the runs that decide */
+    bool unprovable;           /* not even replications-max runs without a miss could prove one of its goals */
+    bool overloaded;           /* by the rule of report/judge/overload.h, whatever its state */
+    bool few_crashes;          /* it is not proven, because too few runs have sampled a crash */
+    const char *absence;       /* why no run has a delivery to count (report/stored/absence.h); else NULL */
+    bool has_exact_goal;       /* one of exactly 0 or 100 % */
+    bool needs_bound;          /* the value for such a goal may depend on chance */
+    const Expect *cut_goal;    /* an upper limit whose metric is only a lower bound; else NULL */
 } Candidate;
 
 typedef struct {

@@ -6,13 +6,13 @@
 #include "experiment/store.h"
 #include "report/stored/validity.h"
 #include "report/judge/flaw.h"
-#include "report/judge/expectation.h"
+#include "report/goal/sentences.h"
 #include "report/format/json.h"
 #include "report/format/layout.h"
 #include "report/judge/overload.h"
 #include "analysis/tune/tuning.h"
 #include "analysis/plan_fields.h"
-#include "report/judge/time_goal.h"
+#include "report/goal/time_goal.h"
 #include "report/stored/settings.h"
 #include "report/summary/blocks.h"
 #include "report/summary/cell_text.h"
@@ -34,7 +34,7 @@ static char *name_of(const Tuning *tuning, const Candidate *setting)
 static bool has_share_in_time(const Candidate *setting)
 {
     return setting->in_all_runs.is_of_share && setting->in_all_runs.judged.count &&
-           !setting->judgement.verdict.lacks_end;
+           !setting->verdict.deciding.lacks_end;
 }
 
 /* Only shares and times have one; else "". */
@@ -104,7 +104,7 @@ static void add_open_cost(GString *text, const Tuning *tuning)
 /* True if a setting is not proven, and more runs would not help. */
 static bool rests_on_bound(const Candidate *setting)
 {
-    return setting->state == CANDIDATE_UNPROVEN && !judgement_lacks_runs(&setting->judgement);
+    return setting->state == CANDIDATE_UNPROVEN && !verdict_lacks_runs(&setting->verdict);
 }
 
 static void add_unproven(GString *text, const Tuning *tuning)
@@ -115,7 +115,7 @@ static void add_unproven(GString *text, const Tuning *tuning)
         g_string_append_printf(text, "  %s is cheaper, and its mean is good enough.", name);
     }
 
-    g_autofree char *doubt = goal_unproven_text(&unproven->judgement);
+    g_autofree char *doubt = goal_unproven_text(&unproven->verdict);
     g_string_append_printf(text, "  %s", doubt);
 
     /* Otherwise the next sentence, or the note on the budget, has the remedy. */
@@ -191,7 +191,7 @@ static const char *verdict_of(const Tuning *tuning, const Candidate *setting)
         return setting->absence;
     if (isnan(setting->cost.value))
         return "cost unknown";
-    if (setting->judgement.verdict.lacks_end)
+    if (setting->verdict.deciding.lacks_end)
         return "runs lack a value";
     if (setting->state == CANDIDATE_MISSES && setting->cases.count)
         return "covers too little";
@@ -296,7 +296,7 @@ static void explain_row(Document *document, const Candidate *setting)
         document_note(
             document, "",
             "An \"undecided\" setting has too few runs for a verdict. It got no more, because it costs too much to win.");
-    if (setting->state == CANDIDATE_MISSES && !setting->judgement.verdict.lacks_end && !setting->cases.count)
+    if (setting->state == CANDIDATE_MISSES && !setting->verdict.deciding.lacks_end && !setting->cases.count)
         document_note(document, "", "\"Misses\" means that the setting does not meet a goal.");
     if (rests_on_bound(setting))
         document_note(document, "", GOAL_BOUND_LEGEND);
@@ -347,7 +347,7 @@ static void add_cases(Document *document, const Tuning *tuning)
 static void add_endless(Document *document, const Tuning *tuning)
 {
     for (const Candidate *s = tuning->settings; s < tuning->settings + tuning->count; s++) {
-        if (!s->judgement.verdict.lacks_end)
+        if (!s->verdict.deciding.lacks_end)
             continue;
 
         const MetricName *declared = measure_find(s->goal->metric);
@@ -504,7 +504,7 @@ static void add_setting(JsonBuilder *json, const Tuning *tuning, const Candidate
         if (setting->cases.count)
             add_estimate(json, "cases", &setting->cases);
         if (setting->state == CANDIDATE_UNPROVEN)
-            json_add(json, "runs_needed: %f", rests_on_bound(setting) ? NAN : setting->judgement.runs_needed);
+            json_add(json, "runs_needed: %f", rests_on_bound(setting) ? NAN : setting->verdict.runs_needed);
         if (setting->few_crashes)
             json_add(json, "too_few_crashes: %b", true);
         if (setting->cost_is_bound)

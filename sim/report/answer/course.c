@@ -285,13 +285,13 @@ static char *course_text(Course course, bool has_border)
     const Overview *overview = course.overview;
     const OverviewColumn *column = course.column;
     bool has_numbers = append_values(&course, true);
-    if (overview->study->axis_is_design && column_is_success(column) && !overview->samples->goal_rows)
+    if (overview->study->axis_is_design && column_is_success(column) && !overview->goals)
         append_first_enough(&course);
     if (has_border && has_numbers)
         append_border(&course);
 
     /* The lines on a goal have said it. */
-    if (!overview->samples->goal_rows)
+    if (!overview->goals)
         series_append_overload(&course.out, 0, course.out.series->rows->len);
     return g_string_free(course.out.text, FALSE);
 }
@@ -348,7 +348,7 @@ void course_add(Document *document, const Overview *overview, const OverviewColu
         return;
     }
 
-    bool has_border = !study->axis_is_design && column_is_success(column) && !overview->samples->goal_rows &&
+    bool has_border = !study->axis_is_design && column_is_success(column) && !overview->goals &&
                       overview_crosses_level(overview, column);
     g_autoptr(GPtrArray) texts = g_ptr_array_new_with_free_func(g_free);
     for (guint s = 0; s < study->series->len; s++) {

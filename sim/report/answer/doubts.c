@@ -2,7 +2,7 @@
 #include "report/answer/doubts.h"
 
 #include "report/format/layout.h"
-#include "report/judge/goal_rows.h"
+#include "report/goal/goals.h"
 #include "report/judge/more_runs.h"
 
 typedef struct {
@@ -46,16 +46,16 @@ static void note_cause(Doubts *doubts, const GoalRow *open)
         doubts->lacks_runs = true;
 }
 
-static void add_verdicts(Doubts *doubts, const Study *study, const Series *series)
+static void add_verdicts(Doubts *doubts, const Study *study, const Goals *goals, const Series *series)
 {
     g_autofree bool *is_open = g_new0(bool, series->rows->len);
     bool has_any = false;
     for (guint i = 0; i < series->rows->len; i++) {
-        RowId row = series_row(series, i);
-        is_open[i] = !goal_row(study->samples, row)->is_proven;
+        GoalRow row = goals_of_row(goals, series_row(series, i));
+        is_open[i] = !row.is_proven;
         has_any |= is_open[i];
         if (is_open[i])
-            note_cause(doubts, goal_row(study->samples, row));
+            note_cause(doubts, &row);
     }
     if (has_any && goals_form_table(study->samples))
         (void)doubted_of(doubts, "some verdicts on the goals"); /* the table says which */
@@ -69,12 +69,12 @@ static void add_verdicts(Doubts *doubts, const Study *study, const Series *serie
     (void)doubted_of(doubts, what->str);
 }
 
-Doubts *doubts_new(const Study *study)
+Doubts *doubts_new(const Study *study, const Goals *goals)
 {
     Doubts *doubts = g_new(Doubts, 1);
     *doubts = (Doubts){ .samples = study->samples, .list = g_array_new(FALSE, FALSE, sizeof(Doubted)) };
-    for (guint s = 0; study->samples->goal_rows && s < study->series->len; s++)
-        add_verdicts(doubts, study, study->series->pdata[s]);
+    for (guint s = 0; goals && s < study->series->len; s++)
+        add_verdicts(doubts, study, goals, study->series->pdata[s]);
     return doubts;
 }
 
@@ -110,9 +110,10 @@ void doubts_conclude(Doubts *doubts, Document *document)
     state(doubts, document, remedy->str);
 }
 
-void doubts_state_of_goals(Document *document, const Samples *samples)
+void doubts_state_of_goals(Document *document, const Goals *goals)
 {
-    g_autoptr(Study) study = samples->goal_rows && !goals_form_table(samples) ? study_new(samples) : NULL;
+    g_autoptr(Study) study =
+        goals_are_shown(goals) && !goals_form_table(goals->samples) ? study_new(goals->samples) : NULL;
     if (study)
-        state(doubts_new(study), document, "");
+        state(doubts_new(study, goals), document, "");
 }

@@ -3,10 +3,12 @@
 #pragma once
 #include "report/answer/series.h"
 
+typedef struct Goals Goals; /* report/goal/goals.h */
+
 typedef struct Doubts Doubts;
 
-/* Begins with the verdicts on the goals, if the results have such. */
-Doubts *doubts_new(const Study *study);
+/* Begins with the verdicts on the goals, if `goals` is not NULL. */
+Doubts *doubts_new(const Study *study, const Goals *goals);
 
 /* `what` continues "Not proven:".  If it has been added before, it only gets the further `line`, which may be NULL. */
 void doubts_add(Doubts *doubts, const char *what, const char *line);
@@ -15,4 +17,4 @@ void doubts_add(Doubts *doubts, const char *what, const char *line);
 void doubts_conclude(Doubts *doubts, Document *document);
 
 /* The sentence for goals that no answer follows.  A note has its remedy. */
-void doubts_state_of_goals(Document *document, const Samples *samples);
+void doubts_state_of_goals(Document *document, const Goals *goals);

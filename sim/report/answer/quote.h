@@ -7,6 +7,6 @@
 
 /* Returns the indices (guint) of the metrics of choice_answer(), or else those of the goals.  If there are none, it
  * returns those that the first [plot] draws, after the measures of recovery if it runs over time.  Free the array. */
-GArray *subject_metrics(const Samples *samples);
+GArray *subject_metrics(const Samples *samples, const Goals *goals);
 
 void answer_add(Document *document, const Overview *overview);

@@ -6,20 +6,20 @@
 #include <math.h>
 
 #include "report/answer/quote_private.h"
-#include "report/judge/goal_rows.h"
+#include "report/goal/goals.h"
 
-static bool meets_goals(const Samples *samples, const Series *series, guint index)
+static bool meets_goals(const Goals *goals, const Series *series, guint index)
 {
-    return goals_are_met(samples, series_row(series, index));
+    return goals_are_met(goals, series_row(series, index));
 }
 
 /* Returns the place that meets the goals next to one that misses them, or else the best setting; -1 if there is none. */
 static int deciding_place(const Overview *overview, const Series *series)
 {
-    const Samples *samples = overview->samples;
-    for (guint i = 1; samples->goal_rows && i < series->rows->len; i++)
-        if (meets_goals(samples, series, i - 1) != meets_goals(samples, series, i))
-            return (int)(meets_goals(samples, series, i) ? i : i - 1);
+    const Goals *goals = overview->goals;
+    for (guint i = 1; goals && i < series->rows->len; i++)
+        if (meets_goals(goals, series, i - 1) != meets_goals(goals, series, i))
+            return (int)(meets_goals(goals, series, i) ? i : i - 1);
 
     if (!overview->study->axis_is_design)
         return -1;

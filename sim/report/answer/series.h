@@ -73,8 +73,8 @@ void series_append_stretch(SeriesText *out, guint first, guint end);
 
 typedef bool RowPredicate(const Samples *samples, RowId row);
 
-/* If `holds` is true of some rows from `first` to before `end`, appends "; ", `words`, and their places. */
-void series_append_remark(SeriesText *out, guint first, guint end, RowPredicate *holds, const char *words);
+/* If some rows i from `first` to before `end` have chosen[i], appends "; ", `words`, and their places. */
+void series_append_remark(SeriesText *out, guint first, guint end, const bool *chosen, const char *words);
 
 /* The same for overload, and for work that keeps growing. */
 void series_append_overload(SeriesText *out, guint first, guint end);

@@ -181,14 +181,11 @@ void series_append_stretch(SeriesText *out, guint first, guint end)
     series_append_places(out, chosen);
 }
 
-void series_append_remark(SeriesText *out, guint first, guint end, RowPredicate *holds, const char *words)
+void series_append_remark(SeriesText *out, guint first, guint end, const bool *chosen, const char *words)
 {
-    g_autofree bool *chosen = g_new0(bool, out->series->rows->len);
     bool is_needed = false;
-    for (guint i = first; i < end; i++) {
-        chosen[i] = holds(out->study->samples, series_row(out->series, i));
+    for (guint i = first; i < end; i++)
         is_needed |= chosen[i];
-    }
     if (!is_needed)
         return;
 
@@ -197,8 +194,16 @@ void series_append_remark(SeriesText *out, guint first, guint end, RowPredicate 
         series_append_places(out, chosen);
 }
 
+static void append_remark_if(SeriesText *out, guint first, guint end, RowPredicate *holds, const char *words)
+{
+    g_autofree bool *chosen = g_new0(bool, out->series->rows->len);
+    for (guint i = first; i < end; i++)
+        chosen[i] = holds(out->study->samples, series_row(out->series, i));
+    series_append_remark(out, first, end, chosen, words);
+}
+
 void series_append_overload(SeriesText *out, guint first, guint end)
 {
-    series_append_remark(out, first, end, row_is_overloaded, "overloaded");
-    series_append_remark(out, first, end, work_keeps_growing, "falling behind");
+    append_remark_if(out, first, end, row_is_overloaded, "overloaded");
+    append_remark_if(out, first, end, work_keeps_growing, "falling behind");
 }

@@ -10,6 +10,7 @@
  * senders, and in results without a histogram, the table has the time of `run` in place of the times to 50 and 99 %. */
 #include "report/answer/answer.h"
 #include "report/answer/quote.h"
+#include "report/goal/goals.h"
 #include "report/stored/headline.h"
 #include "report/stored/look_up.h"
 #include "scenario/look.h"
@@ -51,14 +52,14 @@ static void add_plotted(const Samples *samples, GArray *found)
     g_array_set_size(found, MIN(found->len, MAX_PLOTTED));
 }
 
-GArray *subject_metrics(const Samples *samples)
+GArray *subject_metrics(const Samples *samples, const Goals *goals)
 {
     GArray *found = choice_answer(samples);
     if (found->len)
         return found;
 
-    for (const char **metric = samples->goal_metrics; metric && *metric; metric++)
-        (void)look_up_stored(samples, *metric, found);
+    for (guint i = 0; goals && i < goals->shown->len; i++)
+        (void)look_up_stored(samples, goal_shown(goals, i)->expect->metric, found);
     if (!found->len)
         add_plotted(samples, found);
     return found;

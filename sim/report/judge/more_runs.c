@@ -29,13 +29,19 @@ static bool is_leader(const Samples *samples, RowId row)
     return leads_delivery || leads_tail;
 }
 
+void more_runs_ask(Samples *samples, RowId row, bool lacks_runs, double runs)
+{
+    Validity *validity = (Validity *)validity_of(samples, row);
+    validity->is_relied_on = true;
+    validity->is_doubted |= lacks_runs;
+    if (lacks_runs && isfinite(runs))
+        validity->runs_for_proof = fmax(validity->runs_for_proof, runs);
+}
+
 bool outage_matters(const Samples *samples, RowId row)
 {
-    if (validity_of(samples, row)->runs_needed == 0)
-        return false;
-
-    bool meets_goal = samples->goal_needs && samples->goal_needs[row_index(samples, row)].is_met;
-    return meets_goal || is_leader(samples, row);
+    const Validity *validity = validity_of(samples, row);
+    return validity->runs_needed > 0 && (validity->is_relied_on || is_leader(samples, row));
 }
 
 double outage_runs_needed(const Samples *samples)
@@ -49,8 +55,8 @@ double outage_runs_needed(const Samples *samples)
 
 bool goals_lack_runs(const Samples *samples)
 {
-    for (guint row = 0; samples->goal_needs && row < row_count(samples); row++)
-        if (samples->goal_needs[row].lacks_runs)
+    FOR_ROWS (row, samples)
+        if (validity_of(samples, row)->is_doubted)
             return true;
     return false;
 }
@@ -70,8 +76,8 @@ char *more_runs_request(const Samples *samples, double needed)
         return g_strdup("use --replications auto");
 
     needed = fmax(needed, outage_runs_needed(samples));
-    for (guint row = 0; samples->goal_needs && row < row_count(samples); row++)
-        needed = fmax(needed, samples->goal_needs[row].runs);
+    FOR_ROWS (row, samples)
+        needed = fmax(needed, validity_of(samples, row)->runs_for_proof);
 
     if (needed > most && samples_have_precision(samples))
         return g_strdup_printf("use --replications %.0f --set scenario.replications-max=%.0f", needed, needed);

@@ -4,12 +4,8 @@
 #pragma once
 #include "report/stored/samples.h"
 
-/* What the [expect] sections ask of a row. */
-typedef struct GoalNeed {
-    bool is_met;     /* the row meets one of them */
-    bool lacks_runs; /* the note on goals doubts the row, and more runs could prove it */
-    double runs;     /* so many; 0 if that is not known */
-} GoalNeed;
+/* Notes that a row meets a goal.  `lacks_runs`: a note doubts that, and `runs` could prove it; 0 if that is not known. */
+void more_runs_ask(Samples *samples, RowId row, bool lacks_runs, double runs);
 
 /* True if the runs of a row can miss a rare outage, and that could change a conclusion: the row leads, meets a goal, or
  * is of the only variant. */

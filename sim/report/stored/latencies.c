@@ -7,7 +7,7 @@
 #include "core/declared.h"
 #include "core/histogram_bucket.h"
 #include "report/stored/headline.h"
-#include "report/stored/unmeasured.h"
+#include "report/stored/vintage.h"
 #include "report/stored/work.h"
 
 #define LOSSIEST_LATENCY "latency_lossiest_p99_ms"
@@ -156,5 +156,5 @@ Paired latencies_race(const Samples *samples, const char *ratio, RowPair rows, d
 
 bool catch_ups_have_old_times(const Samples *samples)
 {
-    return samples_has_value(samples, "catch_up_mean_ms") && results_predate(samples, "2.1.0");
+    return samples_has_value(samples, "catch_up_mean_ms") && results_lack(samples, SINCE_CATCH_UP);
 }

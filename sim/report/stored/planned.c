@@ -49,3 +49,19 @@ Samples *samples_of_plan(const Plan *plan, uint32_t point, GError **error)
         return database_fail(db, IN_MEMORY, error), NULL;
     return write_plan(db, plan, point, error) ? samples_adopt(g_steal_pointer(&db), NULL, SAMPLES_ALL, error) : NULL;
 }
+
+bool plan_locate_row(const Plan *plan, const Samples *samples, RowId row, uint32_t *variant, uint32_t *point)
+{
+    *variant = 0;
+    while (*variant < plan->variant_count &&
+           !g_str_equal(plan->variants[*variant], samples_variant(samples, row.variant)))
+        ++*variant;
+
+    /* Complete results have the points in the order of the plan. */
+    for (uint32_t i = 0; i < plan->point_count; i++) {
+        *point = (row.point + i) % plan->point_count;
+        if (g_str_equal(plan->points[*point].json, samples_point(samples, row.point)))
+            return *variant < plan->variant_count;
+    }
+    return false;
+}

@@ -15,3 +15,6 @@ static inline bool plan_find_row(const Plan *plan, uint32_t variant, uint32_t po
 {
     return samples_find_row(samples, plan->variants[variant], plan->points[point].json, row);
 }
+
+/* The reverse.  Returns false if the plan lacks the row. */
+bool plan_locate_row(const Plan *plan, const Samples *samples, RowId row, uint32_t *variant, uint32_t *point);

@@ -17,6 +17,11 @@ typedef struct Validity {
     bool starts_with_crash;    /* most runs have the remark REMARK_START, */
     bool starts_unformed;      /* REMARK_FORMING, */
     bool repairs_too_late;     /* or REMARK_LATE_REPAIR */
+
+    /* What conclusions ask of the runs (report/judge/more_runs.h). */
+    bool is_relied_on;     /* one rests on this row, */
+    bool is_doubted;       /* more runs could prove it, */
+    double runs_for_proof; /* so many; 0 if that is not known */
 } Validity;
 
 /* The validity of a variant at a sweep point; it belongs to `samples`. */

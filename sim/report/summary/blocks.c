@@ -220,7 +220,7 @@ static void add_next_commands(Document *document, const Summary *summary, const 
     document_command(document, "define the columns", "banyan explain summary");
 }
 
-Document *summary_document(const Summary *summary, const GArray *verdicts, const char *directory, const char *files)
+Document *summary_document(const Summary *summary, const Goals *goals, const char *directory, const char *files)
 {
     const Samples *samples = summary->samples;
     Document *document = document_new();
@@ -232,9 +232,8 @@ Document *summary_document(const Summary *summary, const GArray *verdicts, const
                        summary->tables->len > 1 || (headline_has_window(samples) && !summary->has_answer));
     summary_add_details(document, summary);
     traffic_add_to_document(document, samples);
-    goals_add_sentence(document, samples, verdicts, true);
-    if (verdicts)
-        doubts_state_of_goals(document, samples);
+    goals_add_sentence(document, goals, true);
+    doubts_state_of_goals(document, goals);
     add_next_commands(document, summary, directory, files);
     return document;
 }

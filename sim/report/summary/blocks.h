@@ -4,6 +4,8 @@
 #include "report/document/document.h"
 #include "report/summary/summary.h"
 
+typedef struct Goals Goals; /* report/goal/goals.h */
+
 /* Adds the labelled set-up: Scenario, Network, Workload, Failures and Variants.  The terminal prints its brief form. */
 void setup_add_to_document(Document *document, const Samples *samples);
 
@@ -26,6 +28,6 @@ void summary_add_caption(Document *document, const Samples *samples);
 /* Returns the main table alone, with the set-up in its caption, for the user's own paper. */
 Document *summary_main_table(const Summary *summary);
 
-/* Describes all of the summary but its notices.  `verdicts` may be NULL.  `files` names the scenario for a shell,
+/* Describes all of the summary but its notices.  `goals` may be NULL.  `files` names the scenario for a shell,
  * if that is enough to find `directory`; otherwise it is NULL. */
-Document *summary_document(const Summary *summary, const GArray *verdicts, const char *directory, const char *files);
+Document *summary_document(const Summary *summary, const Goals *goals, const char *directory, const char *files);

@@ -4,11 +4,14 @@
 #include "report/document/document.h"
 #include "report/judge/baseline.h"
 
+typedef struct Goals Goals; /* report/goal/goals.h */
+
 typedef struct {
     const Samples *samples;
     Baseline baseline;
     const GArray *metrics; /* indices (guint) in samples->metrics */
     bool are_named;        /* the user has chosen the metrics */
+    const Goals *goals;    /* may be NULL */
 } Comparison;
 
 /* Adds the tables, which have the labels "compare", "compare-2" and so on, and "compare-METRIC". */

@@ -8,10 +8,7 @@
 #include "report/format/layout.h"
 #include "report/interval/delivery_interval.h"
 #include "report/judge/flaw.h"
-#include "report/judge/goal_parts.h"
-#include "report/judge/goal_rows.h"
-#include "report/judge/proof.h"
-#include "report/judge/time_goal.h"
+#include "report/goal/sentences.h"
 #include "report/stored/account.h"
 #include "report/stored/headline.h"
 #include "report/summary/cell_text.h"
@@ -19,19 +16,20 @@
 
 typedef struct {
     const Samples *samples;
-    const GArray *verdicts;
+    const Goals *goals;
     const Scale *scales; /* of each goal */
 } Sentence;
 
 /* The rows of a series from `first` to before `end`, which have one verdict. */
 typedef struct {
+    const Goals *goals;
     SeriesText *out;
     guint first, end;
 } Stretch;
 
 static const Expect *goal_at(const Sentence *sentence, guint index)
 {
-    return g_array_index(sentence->verdicts, Verdict, index).expect;
+    return goal_shown(sentence->goals, index)->expect;
 }
 
 /* ---- the goals; free all texts ---- */
@@ -118,7 +116,7 @@ static char *goal_text(const Samples *samples, const Expect *goal, const Expect 
 static void append_goals(GString *text, const Sentence *sentence)
 {
     g_autoptr(GPtrArray) goals = g_ptr_array_new_with_free_func(g_free);
-    for (guint i = 0; i < sentence->verdicts->len; i++)
+    for (guint i = 0; i < sentence->goals->shown->len; i++)
         g_ptr_array_add(goals, goal_text(sentence->samples, goal_at(sentence, i), i ? goal_at(sentence, i - 1) : NULL));
 
     g_autofree char *list = layout_list(goals);
@@ -127,54 +125,56 @@ static void append_goals(GString *text, const Sentence *sentence)
 
 /* ---- rows with one verdict ---- */
 
-static const GoalRow *verdict_at(const Stretch *stretch, guint index)
+static GoalRow verdict_at(const Stretch *stretch, guint index)
 {
-    return goal_row(stretch->out->study->samples, series_row(stretch->out->series, index));
+    return goals_of_row(stretch->goals, series_row(stretch->out->series, index));
 }
 
 static bool is_met(const Stretch *stretch)
 {
-    return goals_are_met(stretch->out->study->samples, series_row(stretch->out->series, stretch->first));
+    return goals_are_met(stretch->goals, series_row(stretch->out->series, stretch->first));
 }
 
 /* Appends what qualifies the verdict. */
 static void append_restriction(const Stretch *stretch)
 {
-    GoalOutcome outcome = verdict_at(stretch, stretch->first)->outcome;
+    GoalOutcome outcome = verdict_at(stretch, stretch->first).outcome;
     if (outcome == OUTCOME_UNENDED)
         g_string_append(stretch->out->text, " because the value is still growing");
     if (outcome == OUTCOME_MET_SO_FAR)
         g_string_append(stretch->out->text, " with a latency that is still growing");
 }
 
-static RowVerdict goal_verdict_at(const Stretch *stretch, const Expect *goal, guint index)
+static GoalCondition condition_at(const Stretch *stretch, guint goal, guint index)
 {
-    return expectation_in_row(goal, stretch->out->study->samples, series_row(stretch->out->series, index));
+    return goal_verdict(stretch->goals, goal_shown(stretch->goals, goal), series_row(stretch->out->series, index))
+        ->worst;
 }
 
 /* True if the row misses the goal by a share, which then says by how much. */
-static bool names_share(const Sentence *sentence, const Stretch *stretch, guint index)
+static bool names_share(const Stretch *stretch, guint index)
 {
-    const GoalRow *row = verdict_at(stretch, index);
-    RowVerdict verdict = goal_verdict_at(stretch, goal_at(sentence, row->goal), index);
-    return row->outcome == OUTCOME_MISSED && (verdict.is_of_share || verdict.is_of_cases);
+    GoalRow row = verdict_at(stretch, index);
+    GoalCondition verdict = condition_at(stretch, row.goal, index);
+    return row.outcome == OUTCOME_MISSED && (verdict.is_of_share || verdict.is_of_cases);
 }
 
-static double distance_at(const Stretch *stretch, const Expect *goal, guint index)
+static double distance_at(const Stretch *stretch, guint goal, guint index)
 {
-    RowVerdict verdict = goal_verdict_at(stretch, goal, index);
-    return fabs(verdict.holds ? verdict.observed.value - goal->value : verdict.judged.value - verdict.goal.value);
+    GoalCondition verdict = condition_at(stretch, goal, index);
+    double limit = goal_shown(stretch->goals, goal)->expect->value;
+    return fabs(verdict.holds ? verdict.observed.value - limit : verdict.judged.value - verdict.goal.value);
 }
 
 /* A value of the whole stream says so if the table shows a window that the goal does not judge. */
-static const char *scope_of(const Samples *samples, const Expect *goal, const RowVerdict *verdict)
+static const char *scope_of(const Samples *samples, const Expect *goal, const GoalCondition *verdict)
 {
     bool is_background =
         goal_has_windows(goal) && !goal_uses_windows(goal, samples, verdict->row) && verdict->observed.count;
-    return verdict->is_of_window || is_background ? verdict_scope(samples, verdict) : "";
+    return verdict->is_of_window || is_background ? condition_scope(samples, verdict) : "";
 }
 
-static char *verdict_value(const Sentence *sentence, guint goal, const RowVerdict *verdict)
+static char *verdict_value(const Sentence *sentence, guint goal, const GoalCondition *verdict)
 {
     const Expect *expect = goal_at(sentence, goal);
     double value = verdict->observed.value;
@@ -191,7 +191,7 @@ static char *verdict_value(const Sentence *sentence, guint goal, const RowVerdic
 
 static char *value_at(const Sentence *sentence, const Stretch *stretch, guint goal, guint index)
 {
-    RowVerdict verdict = goal_verdict_at(stretch, goal_at(sentence, goal), index);
+    GoalCondition verdict = condition_at(stretch, goal, index);
     g_autofree char *value = verdict_value(sentence, goal, &verdict);
     return g_strconcat(value, scope_of(sentence->samples, goal_at(sentence, goal), &verdict), NULL);
 }
@@ -199,14 +199,13 @@ static char *value_at(const Sentence *sentence, const Stretch *stretch, guint go
 /* Appends the value that is closest to the limit, with its place unless all rows print the same. */
 static void append_closest_value(const Sentence *sentence, const Stretch *stretch, guint goal)
 {
-    const Expect *expect = goal_at(sentence, goal);
     guint closest = stretch->first;
     g_autofree char *first = value_at(sentence, stretch, goal, closest);
     bool is_level = true;
     for (guint i = stretch->first + 1; i < stretch->end; i++) {
         g_autofree char *own = value_at(sentence, stretch, goal, i);
         is_level &= g_str_equal(own, first);
-        if (distance_at(stretch, expect, i) < distance_at(stretch, expect, closest))
+        if (distance_at(stretch, goal, i) < distance_at(stretch, goal, closest))
             closest = i;
     }
 
@@ -222,7 +221,7 @@ static void append_closest_value(const Sentence *sentence, const Stretch *stretc
 static void append_value(const Sentence *sentence, const Stretch *stretch, guint goal)
 {
     g_autofree char *name = metric_name(sentence->samples, goal_at(sentence, goal)->metric);
-    if (sentence->verdicts->len > 1 && !names_share(sentence, stretch, stretch->first))
+    if (sentence->goals->shown->len > 1 && !names_share(stretch, stretch->first))
         g_string_append_printf(stretch->out->text, "%s ", name);
 
     bool begins_series = stretch->first == 0;
@@ -235,9 +234,15 @@ static void append_value(const Sentence *sentence, const Stretch *stretch, guint
     g_string_append(stretch->out->text, value);
 }
 
-static bool is_met_in_part_of_stream(const Samples *samples, RowId row)
+static void append_omissions(const Stretch *stretch)
 {
-    return goal_row(samples, row)->omits_publications;
+    const Goals *goals = stretch->goals;
+    const Series *series = stretch->out->series;
+    g_autofree bool *omits = g_new0(bool, series->rows->len);
+    for (guint i = stretch->first; i < stretch->end; i++)
+        for (guint goal = 0; goal < goals->shown->len; goal++)
+            omits[i] |= goal_omits_publications(goal_shown(goals, goal)->expect, goals->samples, series_row(series, i));
+    series_append_remark(stretch->out, stretch->first, stretch->end, omits, "only part of the stream");
 }
 
 /* A miss names the value of the missed goal, and a success those of all goals.  "Not met throughout" would seem to say
@@ -250,37 +255,37 @@ static void append_stretch(const Sentence *sentence, const Stretch *stretch)
         series_append_stretch(stretch->out, stretch->first, stretch->end);
     append_restriction(stretch);
 
-    bool is_clause = names_share(sentence, stretch, stretch->first) && stretch->out->series->rows->len == 1;
+    bool is_clause = names_share(stretch, stretch->first) && stretch->out->series->rows->len == 1;
     const char *opening = is_clause ? ": " : " (";
-    guint first = is_met(stretch) ? 0 : verdict_at(stretch, stretch->first)->goal;
-    guint end = is_met(stretch) ? sentence->verdicts->len : first + 1;
+    guint first = is_met(stretch) ? 0 : verdict_at(stretch, stretch->first).goal;
+    guint end = is_met(stretch) ? sentence->goals->shown->len : first + 1;
     for (guint goal = first; goal < end; goal++) {
         g_string_append(text, goal == first ? opening : ", ");
         append_value(sentence, stretch, goal);
     }
 
     series_append_overload(stretch->out, stretch->first, stretch->end);
-    series_append_remark(stretch->out, stretch->first, stretch->end, is_met_in_part_of_stream,
-                         "only part of the stream");
+    if (is_met(stretch))
+        append_omissions(stretch);
     if (!is_clause)
         g_string_append_c(text, ')');
 }
 
 /* True if the next row has the same verdict, and quotes the same quantity.  A difference in the proof does not count. */
-static bool stretch_continues(const Sentence *sentence, const Stretch *stretch)
+static bool stretch_continues(const Stretch *stretch)
 {
-    const GoalRow *first = verdict_at(stretch, stretch->first), *next = verdict_at(stretch, stretch->end);
-    return first->outcome == next->outcome && first->goal == next->goal &&
-           names_share(sentence, stretch, stretch->first) == names_share(sentence, stretch, stretch->end);
+    GoalRow first = verdict_at(stretch, stretch->first), next = verdict_at(stretch, stretch->end);
+    return first.outcome == next.outcome && first.goal == next.goal &&
+           names_share(stretch, stretch->first) == names_share(stretch, stretch->end);
 }
 
 static char *series_text(const Sentence *sentence, const Study *study, const Series *series)
 {
     SeriesText out = { study, series, g_string_new(""), false };
     for (guint first = 0, end = 1; first < series->rows->len; first = end++) {
-        while (end < series->rows->len && stretch_continues(sentence, &(Stretch){ &out, first, end }))
+        while (end < series->rows->len && stretch_continues(&(Stretch){ sentence->goals, &out, first, end }))
             end++;
-        append_stretch(sentence, &(Stretch){ &out, first, end });
+        append_stretch(sentence, &(Stretch){ sentence->goals, &out, first, end });
     }
     return g_string_free(out.text, FALSE);
 }
@@ -288,20 +293,13 @@ static char *series_text(const Sentence *sentence, const Study *study, const Ser
 /* ---- goals that allow no miss ---- */
 
 /* Returns the fewest random runs by which a row meets such a goal; 0 if no row does. */
-static size_t fewest_random_runs(const Sentence *sentence)
+static size_t fewest_random_runs(const Goals *goals)
 {
-    const Samples *samples = sentence->samples;
     size_t fewest = 0;
-    FOR_ROWS (row, samples) {
-        if (!goals_are_met(samples, row))
-            continue;
-
-        for (guint goal = 0; goal < sentence->verdicts->len; goal++) {
-            const GoalCell *cells = g_array_index(sentence->verdicts, Verdict, goal).cells;
-            if (goal_at(sentence, goal)->where && cells[row.variant].worst.row.point != row.point)
-                continue;
-
-            size_t runs = proof_random_runs(goal_at(sentence, goal), samples, row);
+    FOR_ROWS (row, goals->samples) {
+        for (guint i = 0; i < goals->shown->len && goals_are_met(goals, row); i++) {
+            const Verdict *verdict = goal_verdict(goals, goal_shown(goals, i), row);
+            size_t runs = verdict ? verdict_random_runs(verdict, goals->samples) : 0;
             if (runs && (!fewest || runs < fewest))
                 fewest = runs;
         }
@@ -309,9 +307,9 @@ static size_t fewest_random_runs(const Sentence *sentence)
     return fewest;
 }
 
-char *goal_unseen_miss(const Samples *samples, const GArray *verdicts)
+char *goal_unseen_miss(const Goals *goals)
 {
-    size_t runs = fewest_random_runs(&(Sentence){ samples, verdicts, NULL });
+    size_t runs = fewest_random_runs(goals);
     if (!runs)
         return NULL;
 
@@ -324,12 +322,12 @@ char *goal_unseen_miss(const Samples *samples, const GArray *verdicts)
 
 /* ---- the whole text ---- */
 
-void goal_add_lines(Document *document, const Samples *samples, const GArray *verdicts)
+void goal_add_lines(Document *document, const Goals *goals)
 {
-    g_assert(samples->goal_rows && verdicts);
-    g_autofree Scale *scales = g_new(Scale, verdicts->len);
-    Sentence sentence = { samples, verdicts, scales };
-    for (guint goal = 0; goal < verdicts->len; goal++)
+    const Samples *samples = goals->samples;
+    g_autofree Scale *scales = g_new(Scale, goals->shown->len);
+    Sentence sentence = { samples, goals, scales };
+    for (guint goal = 0; goal < goals->shown->len; goal++)
         scales[goal] = cell_scale(samples, goal_at(&sentence, goal)->metric);
 
     g_autoptr(Study) study = study_new(samples);
@@ -349,7 +347,7 @@ void goal_add_lines(Document *document, const Samples *samples, const GArray *ve
         study_add_lines(document, study, title->str, texts);
     }
 
-    g_autofree char *unseen = goal_unseen_miss(samples, verdicts);
+    g_autofree char *unseen = goal_unseen_miss(goals);
     if (unseen)
         document_line(document, "%s", unseen);
 }

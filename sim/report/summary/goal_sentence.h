@@ -6,10 +6,10 @@
  *       pull  met throughout (100.0 %) */
 #pragma once
 #include "report/document/document.h"
-#include "report/judge/expectation.h"
+#include "report/goal/goals.h"
 
-/* Needs samples->goal_rows, and the `verdicts` on the goals from the same expectation_judge(). */
-void goal_add_lines(Document *document, const Samples *samples, const GArray *verdicts);
+/* Some goals must be shown. */
+void goal_add_lines(Document *document, const Goals *goals);
 
 /* Returns the limit with its unit, such as "at least 99 %".  Free it. */
 char *goal_limit_text(const Samples *samples, const Expect *goal);
@@ -17,8 +17,8 @@ char *goal_limit_text(const Samples *samples, const Expect *goal);
 /* Says how the judged value differs from that of the tables, as in " (mean of the runs)"; "" if it does not. */
 const char *goal_difference_to_tables(const Samples *samples, const Expect *goal);
 
-/* Returns a sentence if one of these goals (Verdict) allows no miss, and is met by random runs; else NULL.  Free it. */
-char *goal_unseen_miss(const Samples *samples, const GArray *verdicts);
+/* Returns a sentence if one of the shown goals allows no miss, and is met by random runs; else NULL.  Free it. */
+char *goal_unseen_miss(const Goals *goals);
 
 /* Returns a limit with all its digits, without the unit of `scale`.  Free it. */
 char *goal_digits(double value, Scale scale);

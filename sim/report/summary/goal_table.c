@@ -5,8 +5,7 @@
 
 #include "report/format/layout.h"
 #include "report/judge/flaw.h"
-#include "report/judge/goal_rows.h"
-#include "report/judge/time_goal.h"
+#include "report/goal/sentences.h"
 #include "report/stored/headline.h"
 #include "report/stored/sweep_mean.h"
 #include "report/stored/sweep_scope.h"
@@ -18,11 +17,6 @@
 #define WINDOW_MARK "#"
 #define NEXT_LINE " " LINE_BREAK " "
 
-static const Verdict *goal_at(const GArray *goals, guint index)
-{
-    return &g_array_index(goals, Verdict, index);
-}
-
 static const char *case_name(const Samples *samples, RowId row)
 {
     return sweep_cell_text(samples, row.point, (guint)sweep_find(samples, sweep_cases(samples)->key));
@@ -30,8 +24,9 @@ static const char *case_name(const Samples *samples, RowId row)
 
 /* ---- headings ---- */
 
-static void add_headings(Table *table, const Samples *samples, const Verdict *goal)
+static void add_headings(Table *table, const Goals *goals, const Goal *goal)
 {
+    const Samples *samples = goals->samples;
     const Expect *expect = goal->expect;
     g_autofree char *metric = column_heading(samples, expect->metric);
     g_autofree char *limit = goal_limit_text(samples, expect);
@@ -39,10 +34,11 @@ static void add_headings(Table *table, const Samples *samples, const Verdict *go
     g_string_printf(heading, "%s" NEXT_LINE "%s%s" NEXT_LINE "%s", expect->name, metric,
                     goal_difference_to_tables(samples, expect), limit);
 
-    if (goal->cells->cases > 1)
+    GoalCell first = goal_cell(goals, goal, 0);
+    if (first.cases > 1)
         g_string_append(heading, NEXT_LINE "in every case");
-    else if (goal->cells->cases && samples->points->len > 1)
-        g_string_append_printf(heading, NEXT_LINE "in case %s", case_name(samples, goal->cells->worst.row));
+    else if (first.cases && samples->points->len > 1)
+        g_string_append_printf(heading, NEXT_LINE "in case %s", case_name(samples, first.worst.row));
 
     const char *unit = cell_scale(samples, expect->metric).unit;
     table_column(table, 'r', heading->str, *unit ? unit : "value");
@@ -67,7 +63,7 @@ static guint caveats_of_cases(const Samples *samples, const Expect *goal, const 
 /* Returns the marks of the value and of its rows. */
 static guint add_value(Table *table, const Samples *samples, const Expect *goal, const GoalCell *cell)
 {
-    const RowVerdict *worst = &cell->worst;
+    const GoalCondition *worst = &cell->worst;
     RowId row = worst->row;
     if (isnan(worst->observed.value)) {
         table_add(table, worst->lacks_receivers ? "no receiver" : "no value");
@@ -103,47 +99,42 @@ static void add_verdict(Table *table, const Samples *samples, const GoalCell *ce
         table_note(table, CHANCE_MARK, "More or longer runs could turn this miss.");
 }
 
-static GoalVerdict verdict_on_all(const GArray *goals, guint variant)
-{
-    GoalVerdict worst = GOAL_MET;
-    for (guint i = 0; i < goals->len; i++)
-        worst = MAX(worst, goal_at(goals, i)->cells[variant].verdict);
-    return worst;
-}
-
 /* Returns the marks of its values. */
-static guint add_row(Table *table, const Samples *samples, const GArray *goals, guint variant)
+static guint add_row(Table *table, const Goals *goals, guint variant)
 {
+    const Samples *samples = goals->samples;
     if (samples->variants->len > 1)
         table_take(table, layout_variant(samples_label(samples, variant), variant));
 
     guint marks = 0;
-    for (guint i = 0; i < goals->len; i++) {
-        const Verdict *goal = goal_at(goals, i);
-        marks |= add_value(table, samples, goal->expect, &goal->cells[variant]);
-        add_verdict(table, samples, &goal->cells[variant]);
+    for (guint i = 0; i < goals->shown->len; i++) {
+        const Goal *goal = goal_shown(goals, i);
+        GoalCell cell = goal_cell(goals, goal, variant);
+        marks |= add_value(table, samples, goal->expect, &cell);
+        add_verdict(table, samples, &cell);
     }
 
-    if (goals->len > 1)
-        table_add(table, goal_verdict_names[verdict_on_all(goals, variant)]);
+    if (goals->shown->len > 1)
+        table_add(table, goal_verdict_names[goals_of_variant(goals, variant)]);
     return marks;
 }
 
 /* ---- notes ---- */
 
 /* Says why variants miss a goal although their value is within its limit. */
-static void explain_misses(Table *table, const Samples *samples, const Verdict *goal)
+static void explain_misses(Table *table, const Goals *goals, const Goal *goal)
 {
+    const Samples *samples = goals->samples;
     g_autoptr(GPtrArray) reasons = g_ptr_array_new_with_free_func(g_free);
     for (guint v = 0; v < samples->variants->len; v++) {
-        const RowVerdict *worst = &goal->cells[v].worst;
+        GoalCell cell = goal_cell(goals, goal, v);
+        const GoalCondition *worst = &cell.worst;
         if (worst->holds || !expectation_holds(goal->expect, worst->observed.value))
             continue;
 
         g_autofree char *late = goal_share_text(goal->expect, worst);
-        g_autofree char *reason = late
-                                      ? g_strconcat("only ", late, NULL)
-                                      : expectation_unended_text(samples, &(Verdict){ goal->expect, .quoted = *worst });
+        g_autofree char *reason =
+            late ? g_strconcat("only ", late, NULL) : expectation_unended_text(goal->expect, samples, worst);
         const char *name = samples->variants->len > 1 ? samples_label(samples, v) : NULL;
         if (reason)
             g_ptr_array_add(reasons, name ? g_strdup_printf("with %s, %s", name, reason) : g_strdup(reason));
@@ -155,64 +146,62 @@ static void explain_misses(Table *table, const Samples *samples, const Verdict *
     table_note(table, "", "\"%s\" is missed: %s.", goal->expect->name, list);
 }
 
-static void explain_doubts(Table *table, const Samples *samples, const GArray *goals)
+static void explain_doubts(Table *table, const Goals *goals)
 {
+    const Samples *samples = goals->samples;
     bool has_doubt = false;
-    for (guint i = 0; i < goals->len; i++)
+    for (guint i = 0; i < goals->shown->len; i++)
         for (guint v = 0; v < samples->variants->len; v++)
-            has_doubt |= goal_at(goals, i)->cells[v].verdict == GOAL_NOT_PROVEN;
+            has_doubt |= goal_cell(goals, goal_shown(goals, i), v).verdict == GOAL_NOT_PROVEN;
     if (has_doubt)
         table_note(table, "", "\"Not proven\": the value meets the goal, but more or longer runs could turn that.");
 
-    g_autofree char *unseen = goal_unseen_miss(samples, goals);
+    g_autofree char *unseen = goal_unseen_miss(goals);
     if (unseen)
         table_note(table, "", "%s", unseen);
 }
 
 /* ---- the table ---- */
 
-void goal_table_add(Document *document, const Samples *samples, const GArray *goals)
+void goal_table_add(Document *document, const Goals *goals)
 {
+    const Samples *samples = goals->samples;
     Table *table = table_new("");
     table_set_labels(table, samples->variants->len > 1);
     if (samples->variants->len > 1)
         table_column(table, 'l', "variant", "");
-    for (guint i = 0; i < goals->len; i++)
-        add_headings(table, samples, goal_at(goals, i));
-    if (goals->len > 1)
+    for (guint i = 0; i < goals->shown->len; i++)
+        add_headings(table, goals, goal_shown(goals, i));
+    if (goals->shown->len > 1)
         table_column(table, 'l', "all goals", "");
 
     guint marks = 0;
     for (GoalVerdict verdict = GOAL_MET; verdict <= GOAL_MISSED; verdict++)
         for (guint v = 0; v < samples->variants->len; v++)
-            if (verdict_on_all(goals, v) == verdict)
-                marks |= add_row(table, samples, goals, v);
+            if (goals_of_variant(goals, v) == verdict)
+                marks |= add_row(table, goals, v);
 
     g_autoptr(GPtrArray) notes = notices_new();
     marks_explain(samples, marks, notes);
     table_add_notes(table, notes);
-    for (guint i = 0; i < goals->len; i++)
-        explain_misses(table, samples, goal_at(goals, i));
-    explain_doubts(table, samples, goals);
+    for (guint i = 0; i < goals->shown->len; i++)
+        explain_misses(table, goals, goal_shown(goals, i));
+    explain_doubts(table, goals);
 
     bool has_worst_case = false;
-    for (guint i = 0; i < goals->len; i++)
-        has_worst_case |= goal_at(goals, i)->cells->cases > 1;
+    for (guint i = 0; i < goals->shown->len; i++)
+        has_worst_case |= goal_cell(goals, goal_shown(goals, i), 0).cases > 1;
     document_table(document, has_worst_case ? "Goals, each with the value of its worst case" : "Goals", table);
     document_table_label(document, "goals");
 }
 
-Document *goal_table_alone(const Samples *samples, const GArray *verdicts)
+Document *goal_table_alone(const Goals *goals)
 {
-    g_autoptr(GArray) goals = g_array_new(FALSE, FALSE, sizeof(Verdict));
-    for (guint i = 0; verdicts && i < verdicts->len; i++)
-        if (goal_at(verdicts, i)->cells)
-            g_array_append_vals(goals, goal_at(verdicts, i), 1);
-    if (!goals->len)
+    if (!goals_are_shown(goals) || !goals_form_table(goals->samples))
         return NULL;
 
     Document *document = document_new();
-    goal_table_add(document, samples, goals);
-    summary_add_caption(document, samples);
+    goal_table_add(document, goals);
+    summary_add_caption(document, goals->samples);
     return document;
 }

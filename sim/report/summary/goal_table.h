@@ -12,10 +12,10 @@
  *     broker    217      missed       387   missed in burst   missed */
 #pragma once
 #include "report/document/document.h"
-#include "report/stored/samples.h"
+#include "report/goal/goals.h"
 
-/* Adds the table with the label "goals".  `goals` are the verdicts (Verdict) that have cells. */
-void goal_table_add(Document *document, const Samples *samples, const GArray *goals);
+/* Adds the table with the label "goals". */
+void goal_table_add(Document *document, const Goals *goals);
 
-/* Returns the table alone, with the set-up in its caption; NULL if no Verdict has cells.  `verdicts` may be NULL. */
-Document *goal_table_alone(const Samples *samples, const GArray *verdicts);
+/* Returns the table alone, with the set-up in its caption; NULL if there is none.  `goals` may be NULL. */
+Document *goal_table_alone(const Goals *goals);

@@ -225,7 +225,7 @@ static void add_all(Listing *listing, const GArray *chosen)
     document_closing(listing->document, "'banyan explain NAME' defines a metric.");
 }
 
-Document *listing_document(const Samples *samples, const GArray *chosen, const GArray *verdicts, bool is_complete)
+Document *listing_document(const Samples *samples, const GArray *chosen, const Goals *goals, bool is_complete)
 {
     Document *document = document_new();
     setup_add_to_document(document, samples);
@@ -236,7 +236,7 @@ Document *listing_document(const Samples *samples, const GArray *chosen, const G
     else
         add_each_once(&listing, chosen);
 
-    goals_add_table(document, samples, verdicts);
+    goals_add_table(document, goals);
     return document;
 }
 

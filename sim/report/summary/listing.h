@@ -4,9 +4,11 @@
 #include "report/document/document.h"
 #include "report/stored/samples.h"
 
+typedef struct Goals Goals; /* report/goal/goals.h */
+
 /* The document of --metric, or of --all if `is_complete`.  Each metric has its name beside it, which [plot], [expect] and
- * --metric need.  `verdicts` may be NULL. */
-Document *listing_document(const Samples *samples, const GArray *chosen, const GArray *verdicts, bool is_complete);
+ * --metric need.  `goals` may be NULL. */
+Document *listing_document(const Samples *samples, const GArray *chosen, const Goals *goals, bool is_complete);
 
 /* Adds one table with the means of these metrics, named in words; at least one.  A large sweep is thinned. */
 void listing_add_means(Document *document, const Samples *samples, const GArray *chosen, const char *title);

@@ -4,10 +4,10 @@
 #include "report/answer/answer.h"
 #include "report/answer/doubts.h"
 #include "report/answer/quote.h"
-#include "report/judge/expectation.h"
 #include "report/stored/headline.h"
 #include "report/summary/blocks.h"
 #include "report/summary/differences.h"
+#include "report/goal/goals.h"
 #include "report/summary/goals.h"
 #include "web/page/page_private.h"
 
@@ -75,8 +75,8 @@ static void add_setup(const Page *page)
 
 static bool misses_goal(const Page *page)
 {
-    for (guint i = 0; page->verdicts && i < page->verdicts->len; i++)
-        if (!g_array_index(page->verdicts, Verdict, i).holds)
+    for (guint i = 0; page->goals && i < page->goals->all->len; i++)
+        if (!((const Goal *)page->goals->all->pdata[i])->holds)
             return true;
     return false;
 }
@@ -85,7 +85,7 @@ static void add_goals(const Page *page)
 {
     Passage *passage = document_passage(page->document);
     guint first = next_table(page);
-    goals_add_table(page->document, page->samples, page->verdicts);
+    goals_add_table(page->document, page->goals);
     if (introduce_tables(page, passage, first, "check"))
         passage_text(passage, "the results against the expectations that the scenario states.");
 
@@ -197,18 +197,18 @@ void page_add_sections(const Page *page)
         compared = choice_key_metrics(page->samples);
 
     /* The runs of a search are no complete sweep. */
-    Comparison comparison = { .samples = page->samples, .metrics = compared };
+    Comparison comparison = { .samples = page->samples, .metrics = compared, .goals = page->goals };
     bool compares =
         !inventory_is_of_search(page->samples->db) && baseline_find(page->samples, NULL, &comparison.baseline, NULL);
 
     page_add_question(page);
     document_section(page->document, "Answer", false);
     if (!inventory_is_of_search(page->samples->db))
-        goals_add_sentence(page->document, page->samples, page->verdicts, false);
+        goals_add_sentence(page->document, page->goals, false);
     if (compares)
         add_answer(page, &comparison);
     else
-        doubts_state_of_goals(page->document, page->samples);
+        doubts_state_of_goals(page->document, page->goals);
     add_setup(page);
     add_results(page);
     if (page->replay) {

@@ -4,7 +4,7 @@
 #include "report/answer/answer.h"
 #include "report/answer/quote.h"
 #include "report/described.h"
-#include "report/judge/goal_rows.h"
+#include "report/goal/goals.h"
 #include "world/features/note_topics.h"
 
 #define ASK(metrics) ";[scenario]; answer = " metrics ";"
@@ -32,27 +32,32 @@
 #define REACHES(half, all) "; delivery_ratio: 100/100; histogram latency: " #half "e6*50 " #all "e6*50" EXACT
 #define STOPS_AT(count, ms) "; delivery_ratio: " #count "/100; histogram latency: " #ms "e6*" #count EXACT
 
-/* The plan only supplies the goals; the rows are those of the results. */
-static inline void judge_goals(Samples *samples)
+/* The plan only supplies the goals; the rows are those of the results.  The table lasts until the next call. */
+static inline const Goals *judge_goals(Samples *samples)
 {
+    static Plan *plan;
+    static Goals *table;
+    g_clear_pointer(&table, goals_free);
+    g_clear_pointer(&plan, plan_free);
+
     const char *goals = strstr(samples->text, "[expect");
     if (!goals)
-        return;
+        return NULL;
 
     g_autofree char *text = g_strconcat("[network]\nlatency = 1 ms\n[overlay]\nkind = chain\nnodes = 4\n[protocol]\n"
                                         "kind = flood\n[workload w]\nkind = publish\n",
                                         goals, NULL);
     g_autoptr(GError) error = NULL;
-    g_autoptr(Plan) plan = plan_parse(text, strlen(text), "s.ini", NULL, &error);
+    plan = plan_parse(text, strlen(text), "s.ini", NULL, &error);
     g_assert_no_error(error);
-    g_array_unref(expectation_judge(plan, samples));
+    return table = goals_judge(plan, samples);
 }
 
 static inline Overview *overview_of(Samples *samples)
 {
-    judge_goals(samples);
+    const Goals *goals = judge_goals(samples);
     g_autoptr(GArray) detailed = choice_key_metrics(samples);
-    Comparison comparison = { .samples = samples, .metrics = detailed };
+    Comparison comparison = { .samples = samples, .metrics = detailed, .goals = goals };
     if (row_count(samples) > 1)
         g_assert_true(baseline_find(samples, NULL, &comparison.baseline, NULL));
     return overview_new(&comparison);

@@ -15,7 +15,7 @@ static void describe(Samples *samples, GString *out)
 {
     g_autoptr(Overview) overview = overview_of(samples);
     g_autoptr(Document) document = document_new();
-    Doubts *doubts = doubts_new(overview->study);
+    Doubts *doubts = doubts_new(overview->study, overview->goals);
     course_add(document, overview, overview->subjects->pdata[0], doubts);
     doubts_conclude(doubts, document);
     describe_document(document, out);

@@ -3,9 +3,8 @@
 #include "core/fault.h"
 #include "report/described.h"
 #include "report/judge/comparison.h"
-#include "report/judge/expectation.h"
-#include "report/judge/proof.h"
-#include "report/judge/violation.h"
+#include "report/goal/sentences.h"
+#include "report/goal/violation.h"
 #include "world/features/note_topics.h"
 
 #define GOAL(metric, op, value) "metric = " #metric ";op = " #op ";value = " #value
@@ -212,10 +211,10 @@ static void a_goal_has_its_verdict(void)
     EACH_ROW (row, goals) {
         g_autoptr(Plan) plan = plan_with(row->goal);
         g_autoptr(Samples) samples = invent(row->results);
-        g_autoptr(GArray) verdicts = expectation_judge(plan, samples);
-        g_autoptr(GError) error = expectation_error(plan, samples, verdicts, false);
-        g_autoptr(GPtrArray) notes = expectation_notes(plan, samples, verdicts);
-        const Verdict *verdict = &g_array_index(verdicts, Verdict, 0);
+        g_autoptr(Goals) verdicts = goals_judge(plan, samples);
+        g_autoptr(GError) error = goals_error(verdicts, false);
+        g_autoptr(GPtrArray) notes = goals_notes(verdicts);
+        const Goal *verdict = verdicts->all->pdata[0];
 
         g_ptr_array_add(notes, NULL);
         g_autofree char *noted = g_strjoinv("\n", (char **)notes->pdata);
@@ -223,7 +222,7 @@ static void a_goal_has_its_verdict(void)
         g_test_message("%s: %s", row->goal, said);
         g_assert_cmpint(verdict->holds, ==, row->holds);
         g_assert_true(row->words ? strstr(said, row->words) != NULL : !*said);
-        g_assert_cmpint(verdict->is_proven, ==, row->holds && !strstr(said, "not proven"));
+        g_assert_cmpint(goal_is_proven(verdict), ==, row->holds && !strstr(said, "not proven"));
     }
 }
 
@@ -233,8 +232,8 @@ static void all_doubts_share_one_note(void)
 {
     g_autoptr(Plan) plan = plan_with(GOAL(messages, le, 50) ALSO(f) ALSO(g) ALSO(h) ALSO(i) ALSO(j));
     g_autoptr(Samples) samples = invent(WIDE);
-    g_autoptr(GArray) verdicts = expectation_judge(plan, samples);
-    g_autoptr(GPtrArray) notes = expectation_notes(plan, samples, verdicts);
+    g_autoptr(Goals) verdicts = goals_judge(plan, samples);
+    g_autoptr(GPtrArray) notes = goals_notes(verdicts);
 
     g_assert_cmpuint(notes->len, ==, 1);
     g_assert_true(
@@ -258,8 +257,8 @@ static void the_whole_stream_can_prove_a_miss(void)
         g_autofree char *results = g_strconcat(
             "worst_window_s: 10*3; delivery_ratio_worst: 1/100 70/100 70/100; delivery_ratio: ", row->whole, NULL);
         g_autoptr(Samples) samples = invent(results);
-        Judgement judgement = goal_judge(plan->expects->pdata[0], samples, (RowId){ 0, 0 });
-        g_assert_true(!judgement.verdict.holds && judgement.verdict.is_of_window);
+        Verdict judgement = goal_judge(plan->expects->pdata[0], samples, (RowId){ 0, 0 });
+        g_assert_true(!judgement.worst.holds && judgement.worst.is_of_window);
         g_assert_cmpint(judgement.is_proven, ==, row->is_proven);
     }
 }
@@ -273,8 +272,8 @@ static void a_proven_miss_needs_no_longer_run(void)
                "latency_lossiest_p99_ms: 10; delivery_ratio_worst: 50/100; histogram latency_lossiest: 10e6*50;"
                "latency_worst_p99_ms: 20; delivery_ratio_slowest: 100/100; histogram latency_worst: 10e6*90 20e6*10;"
                "remark(topic) VALUES ('" REMARK_END "')" EXACT);
-    Judgement judgement = goal_judge(plan->expects->pdata[0], samples, (RowId){ 0, 0 });
-    g_assert_false(judgement.verdict.holds);
+    Verdict judgement = goal_judge(plan->expects->pdata[0], samples, (RowId){ 0, 0 });
+    g_assert_false(judgement.worst.holds);
     g_assert_true(judgement.is_proven);
     g_assert_false(judgement.rests_on_bound);
 }
@@ -310,7 +309,7 @@ static void a_difference_has_its_significance(void)
 static void describe_violations(Samples *samples, GString *out)
 {
     g_autoptr(Plan) plan = plan_with(GOAL(fifo_violations, le, 1) SWEEP);
-    g_autoptr(GArray) verdicts = expectation_judge(plan, samples);
+    g_autoptr(Goals) verdicts = goals_judge(plan, samples);
     describe_texts(out, violation_texts(samples, plan, verdicts));
 }
 

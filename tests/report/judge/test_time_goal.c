@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* An upper limit on a percentile is judged as the share of the expected cases that arrive in time. */
 #include "report/invented.h"
-#include "report/judge/time_goal.h"
+#include "report/goal/time_goal.h"
 #include "report/stored/latencies.h"
 
 static const RowId last_row = { 1, 1 };

@@ -3,7 +3,7 @@
 #include "core/fault.h"
 #include "report/answer/doubts.h"
 #include "report/described.h"
-#include "report/judge/goal_rows.h"
+#include "report/goal/goals.h"
 #include "report/summary/goal_sentence.h"
 #include "report/summary/goals.h"
 #include "world/features/note_topics.h"
@@ -41,15 +41,15 @@ static void describe(Samples *samples, GString *out)
     g_autoptr(Plan) plan = plan_parse_with(faults_of_stored("s.ini"), text, strlen(text), "s.ini", NULL, &error);
     g_assert_no_error(error);
 
-    g_autoptr(GArray) verdicts = expectation_judge(plan, samples);
-    if (!samples->goal_rows) {
+    g_autoptr(Goals) verdicts = goals_judge(plan, samples);
+    if (!goals_are_shown(verdicts)) {
         g_string_append(out, "none");
         return;
     }
 
     g_autoptr(Document) document = document_new();
-    goals_add_sentence(document, samples, verdicts, false);
-    doubts_state_of_goals(document, samples);
+    goals_add_sentence(document, verdicts, false);
+    doubts_state_of_goals(document, verdicts);
     g_autofree char *screen = document_terminal(document, SCREEN_WIDTH, false);
     g_autoptr(GRegex) blanks = g_regex_new("(\\s|─)+", 0, 0, NULL);
     g_autofree char *line = g_regex_replace_literal(blanks, screen, -1, 0, " ", 0, NULL);

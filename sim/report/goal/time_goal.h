@@ -2,7 +2,7 @@
 /* An upper limit on a percentile is a goal on a share: "p99 at most 400 ms" asks that 99 % of the expected deliveries,
  * calls or messages arrive within 400 ms.  A miss never arrives, but misses by departure do not count. */
 #pragma once
-#include "report/judge/expectation.h"
+#include "report/goal/limit.h"
 
 bool goal_limits_percentile(const Expect *goal);
 
@@ -15,7 +15,3 @@ Expect goal_as_share(const Expect *goal);
 /* Returns a Sample for each run of the row, with its share in time among the cases of `percentile`.  That is the goal's
  * metric, or the percentile of a window.  Free the array. */
 GArray *goal_shares(const Expect *goal, const char *percentile, const Samples *samples, RowId row);
-
-/* Returns a text such as "90.4 % arrive within 400 ms", or "30.5 % arrive" for a verdict on the cases.  Returns NULL if the
- * verdict has no such share.  Free it. */
-char *goal_share_text(const Expect *goal, const RowVerdict *verdict);

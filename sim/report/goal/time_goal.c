@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-#include "report/judge/time_goal.h"
+#include "report/goal/time_goal.h"
 
 #include <math.h>
 
@@ -70,20 +70,4 @@ GArray *goal_shares(const Expect *goal, const char *percentile, const Samples *s
         run->value = run->denominator > 0 ? run->numerator / run->denominator : NAN;
     }
     return shares;
-}
-
-char *goal_share_text(const Expect *goal, const RowVerdict *verdict)
-{
-    if (!(verdict->is_of_share || verdict->is_of_cases) || isnan(verdict->judged.value))
-        return NULL;
-
-    /* 98.97 % must not be printed as the 99 % that it misses. */
-    g_autofree char *percent =
-        digits_format("%.12g", 100 * expectation_rounded(&verdict->goal, verdict->judged.value, 3));
-    if (verdict->is_of_cases)
-        return g_strdup_printf("%s %% %s", percent,
-                               is_delivery_ratio(verdict->goal.metric) ? "arrive" : "of the observations count");
-
-    g_autofree char *limit = digits_format("%.12g", goal_most(goal));
-    return g_strdup_printf("%s %% arrive %s %s ms", percent, goal->op == EXPECT_LT ? "in less than" : "within", limit);
 }

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-#include "report/judge/violation.h"
+#include "report/goal/violation.h"
 
 #include <string.h>
 
@@ -58,14 +58,14 @@ static void example_add(Examples *examples, const char *name, const char *varian
     g_ptr_array_add(examples->texts, text);
 }
 
-GPtrArray *violation_texts(Samples *samples, const Plan *plan, const GArray *verdicts)
+GPtrArray *violation_texts(Samples *samples, const Plan *plan, const Goals *goals)
 {
     g_autoptr(GPtrArray) covered = g_ptr_array_new();
     Examples examples = { samples, plan, covered, g_ptr_array_new_with_free_func(g_free) };
-    for (guint i = 0; verdicts && i < verdicts->len; i++) {
-        const Verdict *verdict = &g_array_index(verdicts, Verdict, i);
-        if (!verdict->holds)
-            example_add(&examples, verdict->expect->metric, verdict->variant, verdict->point);
+    for (guint i = 0; goals && i < goals->all->len; i++) {
+        const Goal *goal = goals->all->pdata[i];
+        if (!goal->holds)
+            example_add(&examples, goal->expect->metric, goal->variant, goal->point);
     }
 
     const char *answer = settings_of_experiment(samples, "answer");

@@ -1,0 +1,370 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "report/goal/condition.h"
+
+#include <math.h>
+
+#include "core/declared.h"
+#include "core/metric_text.h"
+#include "report/goal/time_goal.h"
+#include "report/interval/delivery_interval.h"
+#include "report/judge/flaw.h"
+#include "report/judge/survivor_bias.h"
+#include "report/stored/absence.h"
+#include "report/stored/estimator.h"
+#include "report/stored/headline.h"
+#include "report/stored/planned.h"
+#include "report/stored/row_facts.h"
+#include "report/stored/times.h"
+#include "report/stored/validity.h"
+#include "report/stored/vintage.h"
+#include "scenario/own/own.h"
+#include "scenario/own/time_metrics.h"
+
+/* ---- values that the end of a run has cut off ---- */
+
+Unended expectation_unended(const Expect *expect, const Samples *samples, RowId row)
+{
+    if (isinf(goal_most(expect)) || !metric_text(measure_find(expect->metric), METRIC_UNENDED))
+        return (Unended){ 0 };
+    return unended_of_row(samples, row, expect->metric);
+}
+
+/* True if the value of one of the two variants is a lower bound, so that their true difference could miss the goal. */
+static bool difference_may_miss(const Expect *expect, const Samples *samples, RowId row)
+{
+    int against = expect->against ? samples_find(samples->variants, expect->against) : -1;
+    if (against < 0)
+        return false;
+
+    bool may_be_higher = row_flaw(samples, row, expect->metric, FOR_GOAL) != FLAW_NONE;
+    bool may_be_lower = row_flaw(samples, (RowId){ (guint)against, row.point }, expect->metric, FOR_GOAL) != FLAW_NONE;
+    if (expect->op == EXPECT_GT || expect->op == EXPECT_GE)
+        return may_be_lower;
+    if (expect->op == EXPECT_LT || expect->op == EXPECT_LE)
+        return may_be_higher;
+    return may_be_higher || may_be_lower;
+}
+
+bool expectation_rests_on_bound(const Expect *expect, const Samples *samples, RowId row)
+{
+    if (expect->against)
+        return difference_may_miss(expect, samples, row);
+    if (expect->op == EXPECT_GE || expect->op == EXPECT_GT)
+        return false;
+    if (goal_counts_misses(expect, samples) && row_bound(samples, row, expect->metric) == BOUND_PENDING)
+        return false; /* pending deliveries count as late */
+    if (is_delivery_ratio(expect->metric) && expect->op != EXPECT_NE && expectation_holds(expect, 1))
+        return false;
+    return row_flaw(samples, row, expect->metric, FOR_GOAL) != FLAW_NONE;
+}
+
+bool expectation_subtracts_bound(const Expect *expect, const Samples *samples, RowId row)
+{
+    /* A growing time, a cost and a ratio were measured up to the end of the run, so their goal is only not proven. */
+    return measure_is_time(expect->metric) && !metric_text(measure_find(expect->metric), METRIC_GROWING_SHARE) &&
+           difference_may_miss(expect, samples, row);
+}
+
+/* ---- the condition on one metric ---- */
+
+/* The mean of the runs' maxima would favour runs with few cases.  More runs can only raise the maximum of all. */
+static Estimate maximum_of_runs(Estimate mean)
+{
+    Estimate maximum = mean;
+    maximum.value = mean.most;
+    maximum.low = isnan(mean.low) ? NAN : mean.most;
+    maximum.high = mean.most + estimate_half_width(&mean);
+    return mean.count ? maximum : mean;
+}
+
+static Estimate observed_in(const Expect *expect, const Samples *samples, RowId row)
+{
+    int m = samples_find(samples->metrics, expect->metric);
+    int against = expect->against ? samples_find(samples->variants, expect->against) : (int)row.variant;
+    if (m < 0 || against < 0 || expectation_subtracts_bound(expect, samples, row))
+        return (Estimate){ .value = NAN, .low = NAN, .high = NAN };
+
+    RowPair rows = { row, { (guint)against, row.point } };
+    if (expect->against)
+        return row_pair_difference(samples, DIFFERENCE_OF_MEANS, rows, (guint)m).paired.difference;
+    if (expectation_limits_maximum(expect))
+        return maximum_of_runs(samples_mean(samples, row, (guint)m));
+    return expect->pooled ? samples_cell(samples, row, (guint)m)->pooled : samples_mean(samples, row, (guint)m);
+}
+
+/* True if the observed value meets the expectation.  If it is a difference between variants, conditions such as "less
+ * than" must hold for its whole confidence interval, because otherwise the result may be due to chance. */
+static bool is_met(const Expect *expect, const Estimate *observed)
+{
+    if (!expect->against || expect->op == EXPECT_EQ)
+        return expectation_holds(expect, observed->value);
+    if (expect->op == EXPECT_NE && observed->low < expect->value && expect->value < observed->high)
+        return false;
+    return expectation_holds(expect, observed->low) && expectation_holds(expect, observed->high);
+}
+
+static GoalCondition condition_of_metric(const Expect *expect, const Samples *samples, RowId row)
+{
+    Estimate observed = observed_in(expect, samples, row);
+    GoalCondition condition = {
+        .row = row, .metric = expect->metric, .observed = observed, .goal = *expect, .judged = observed
+    };
+
+    if (goal_counts_misses(expect, samples)) {
+        condition.is_of_share = true;
+        condition.times = expect->metric;
+        condition.goal = goal_as_share(expect);
+        g_autoptr(GArray) shares = condition_runs(expect, samples, &condition);
+        Exposure exposure = condition_exposure(samples, &condition);
+        condition.judged =
+            runs_estimate(condition.goal.metric, shares, condition.goal.pooled, &exposure, samples->confidence);
+    }
+
+    condition.lacks_end = unended_occurs(expectation_unended(expect, samples, row));
+    condition.holds = is_met(&condition.goal, &condition.judged) && !condition.lacks_end;
+    return condition;
+}
+
+static void condition_add(GoalConditions *all, GoalCondition condition)
+{
+    g_assert(all->count < MOST_CONDITIONS);
+    all->list[all->count++] = condition;
+}
+
+/* ---- cases ---- */
+
+double expectation_cases(const char *metric)
+{
+    return measure_is_tail(metric) ? metric_cases(measure_find(metric))->enough : EXPECTATION_CASES;
+}
+
+/* True if some goal of the same plan names this metric in the row. */
+static bool row_has_goal(const Plan *plan, const Samples *samples, RowId row, const char *metric)
+{
+    for (guint i = 0; plan && i < plan->expects->len; i++) {
+        const Expect *other = plan->expects->pdata[i];
+        if (g_str_equal(other->metric, metric) && expectation_covers(other, plan, samples, row))
+            return true;
+    }
+    return false;
+}
+
+const char *expectation_share(const Expect *goal, const Samples *samples, RowId row)
+{
+    int found = goal_counts_misses(goal, samples) ? -1 : caveat_share(samples, goal->metric);
+    const char *share = found < 0 ? NULL : samples_metric(samples, (guint)found);
+    if (!share || row_has_goal(goal->plan, samples, row, share))
+        return NULL;
+
+    const char *in_window = metric_text(measure_find(share), METRIC_IN_WINDOWS);
+    return in_window && row_has_goal(goal->plan, samples, row, measure_of_same_part(in_window, share)) ? NULL : share;
+}
+
+bool goal_omits_publications(const Expect *goal, const Samples *samples, RowId row)
+{
+    int share = caveat_share(samples, goal->metric);
+    const char *metric = share < 0 ? goal->metric : samples_metric(samples, (guint)share);
+    return absence_affects(samples, row, metric);
+}
+
+/* Adds the condition on the share of the cases that the value of `counted` covers. */
+static void add_cases(GoalConditions *all, const Expect *goal, const Samples *samples, GoalCondition counted)
+{
+    int share = caveat_share(samples, counted.metric);
+    if (share < 0)
+        return;
+
+    Expect enough = { .name = goal->name,
+                      .metric = (char *)g_intern_string(samples_metric(samples, (guint)share)),
+                      .op = EXPECT_GE,
+                      .value = expectation_cases(goal->metric) };
+    GoalCondition condition = condition_of_metric(&enough, samples, counted.row);
+    if (!condition.judged.count)
+        return;
+
+    condition.metric = counted.metric;
+    condition.observed = counted.observed;
+    condition.is_of_window = counted.is_of_window;
+    condition.is_of_cases = true;
+    condition_add(all, condition);
+}
+
+/* ---- windows ---- */
+
+/* Returns the names of the metrics that stand for the goal's in the windows; NULL if it has none. */
+static const char *window_metrics(const Expect *goal)
+{
+    const MetricName *declared = measure_find(goal->metric);
+    bool is_within = !isnan(time_metric_limit(goal->metric)) && is_delivery_ratio(goal->metric);
+    if (!goal_is_limit(goal))
+        return NULL;
+    return metric_text(is_within ? measure_find("latency_p99_ms") : declared, METRIC_IN_WINDOWS);
+}
+
+bool goal_has_windows(const Expect *goal)
+{
+    return window_metrics(goal) != NULL;
+}
+
+/* A class of the network has none. */
+bool goal_uses_windows(const Expect *goal, const Samples *samples, RowId row)
+{
+    const char *ratio = measure_of_same_part(HEADLINE_WORST, goal->metric);
+    return goal_has_windows(goal) && headline_row_has_event(samples, row) && samples_sums(samples, row, ratio).count;
+}
+
+bool goal_lacks_windows(const Expect *goal, const Samples *samples, RowId row)
+{
+    const Plan *plan = goal->plan;
+    uint32_t variant, point;
+    return results_lack(samples, SINCE_WORST_WINDOW) && goal_has_windows(goal) && plan &&
+           plan_locate_row(plan, samples, row, &variant, &point) &&
+           plan->scenarios[variant * plan->point_count + point]->has_event;
+}
+
+/* A percentile at any level, or within(), from the histogram of the window that has this percentile. */
+static GoalCondition condition_of_times(const Expect *goal, const Samples *samples, RowId row, const char *percentile)
+{
+    double level = percentile_level(measure_find(goal->metric));
+    Estimate time = samples_named(samples, row, percentile);
+    GoalCondition condition = { .row = row, .metric = percentile, .times = percentile, .is_of_share = !isnan(level) };
+
+    condition.goal = goal_as_share(goal);
+    condition.goal.metric = (char *)times_ratio(percentile);
+    g_autoptr(GArray) shares = condition_runs(goal, samples, &condition);
+    Exposure exposure = condition_exposure(samples, &condition);
+    condition.judged =
+        runs_estimate(condition.goal.metric, shares, condition.goal.pooled, &exposure, samples->confidence);
+    condition.holds = expectation_holds(&condition.goal, condition.judged.value);
+
+    if (time.count && !isnan(level) && level != percentile_level(measure_find(percentile))) {
+        time.value = time.low = time.high = pooled_times_quantile(times_of_row(samples, row, percentile)->pool, level);
+        time.variance = NAN;
+    }
+    condition.observed = condition.is_of_share ? time : condition.judged;
+    if (!condition.is_of_share)
+        condition.metric = goal->metric;
+    return condition;
+}
+
+static GoalCondition condition_of_window(const Expect *goal, const Samples *samples, RowId row, const char *metric)
+{
+    if (metric_text(measure_find(metric), METRIC_HISTOGRAM) && times_are_stored(samples, metric))
+        return condition_of_times(goal, samples, row, metric);
+
+    Expect in_window = *goal;
+    in_window.metric = (char *)metric;
+    return condition_of_metric(&in_window, samples, row);
+}
+
+static void add_windows(GoalConditions *all, const Expect *goal, const Samples *samples, bool checks_cases)
+{
+    const GoalCondition whole = all->list[0];
+    g_auto(GStrv) names = g_strsplit(window_metrics(goal), ",", -1);
+    for (char **name = names; *name; name++) {
+        const char *metric = g_intern_string(measure_of_same_part(*name, goal->metric));
+        GoalCondition condition = condition_of_window(goal, samples, whole.row, metric);
+        condition.is_of_window = true;
+
+        /* A window in which nothing arrives has no time.  Its misses still count. */
+        if (!condition.observed.count)
+            condition.observed = whole.observed;
+        if (condition.judged.count)
+            condition_add(all, condition);
+        if (checks_cases)
+            add_cases(all, goal, samples, condition);
+    }
+}
+
+/* ---- all conditions ---- */
+
+static bool lacks_receivers(const Expect *goal, const Samples *samples, RowId row)
+{
+    const MetricCases *cases = metric_cases(measure_find(goal->metric));
+    return is_delivery_ratio(cases ? cases->share : goal->metric) && absence_is_final(samples, row, goal->metric);
+}
+
+GoalConditions goal_conditions(const Expect *goal, const Samples *samples, RowId row)
+{
+    GoalConditions all = { .list[0] = condition_of_metric(goal, samples, row), .count = 1 };
+    if (!(goal_is_limit(goal) || goal_is_exact(goal)) || !all.list[0].judged.count)
+        return all;
+
+    if (lacks_receivers(goal, samples, row)) {
+        GoalCondition *whole = &all.list[0];
+        whole->observed = whole->judged = (Estimate){ .value = NAN, .low = NAN, .high = NAN };
+        whole->holds = false;
+        whole->lacks_receivers = true;
+        return all;
+    }
+
+    bool checks_cases =
+        goal_is_limit(goal) && measure_better(goal->metric) == BETTER_LOWER && expectation_share(goal, samples, row);
+    if (checks_cases)
+        add_cases(&all, goal, samples, all.list[0]);
+    if (goal_uses_windows(goal, samples, row))
+        add_windows(&all, goal, samples, checks_cases);
+    return all;
+}
+
+/* ---- which condition is quoted ---- */
+
+/* A rounding error must not make a window seem worse than a stream that is no longer. */
+static bool exceeds(double value, double other)
+{
+    return value > other + 1e-12 * fabs(other);
+}
+
+static bool is_worse(const Expect *goal, const GoalCondition *one, const GoalCondition *other)
+{
+    if (one->holds != other->holds)
+        return !one->holds;
+    if (one->is_of_cases != other->is_of_cases)
+        return other->is_of_cases;
+
+    /* A share says by how much a goal is missed, and tells equal times apart. */
+    bool are_equal = one->observed.value == other->observed.value;
+    if ((!one->holds || are_equal) && (one->is_of_share || one->is_of_cases))
+        return exceeds(other->judged.value, one->judged.value);
+    if (measure_better(goal->metric) == BETTER_HIGHER)
+        return exceeds(other->observed.value, one->observed.value);
+    return exceeds(one->observed.value, other->observed.value);
+}
+
+const GoalCondition *conditions_worst(const Expect *goal, const GoalConditions *all)
+{
+    const GoalCondition *worst = all->list;
+    for (const GoalCondition *one = all->list + 1; one < all->list + all->count; one++)
+        if (is_worse(goal, one, worst))
+            worst = one;
+    return worst;
+}
+
+GoalCondition expectation_in_row(const Expect *expect, const Samples *samples, RowId row)
+{
+    GoalConditions all = goal_conditions(expect, samples, row);
+    return *conditions_worst(expect, &all);
+}
+
+/* ---- the runs of a condition ---- */
+
+GArray *condition_runs(const Expect *goal, const Samples *samples, const GoalCondition *condition)
+{
+    if (!condition->times)
+        return samples_runs(samples, condition->row, condition->goal.metric);
+    if (condition->is_of_share)
+        return goal_shares(goal, condition->times, samples, condition->row);
+    return times_within(times_of_row(samples, condition->row, condition->times), time_metric_limit(goal->metric));
+}
+
+Exposure condition_exposure(const Samples *samples, const GoalCondition *condition)
+{
+    RowId row = condition->row;
+    Exposure exposure = samples_exposure(samples, row, condition->goal.metric);
+    if (condition->times) {
+        /* A ratio can be exact although the times are random. */
+        exposure.is_deterministic &= row_is_deterministic(samples, row);
+        exposure.shows_recovery = validity_shows_recovery(samples, row);
+    }
+    return exposure;
+}

@@ -1,0 +1,22 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "report/stored/vintage.h"
+
+#include <string.h>
+
+#include "experiment/database/database.h"
+
+static const char *const first_releases[] = {
+    [SINCE_INTERRUPTION] = "1.4.0",
+    [SINCE_CATCH_UP] = "2.1.0",
+    [SINCE_WORST_WINDOW] = "2.2.0",
+};
+
+guint vintage_read(sqlite3 *db)
+{
+    g_autofree char *version = database_meta(db, "version");
+    guint lacks = 0;
+    for (guint feature = 0; version && feature < G_N_ELEMENTS(first_releases); feature++)
+        if (strverscmp(version, first_releases[feature]) < 0)
+            lacks |= 1U << feature;
+    return lacks;
+}

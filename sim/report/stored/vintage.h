@@ -1,0 +1,18 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* What the results of earlier releases lack.  It is decided once, when they are read. */
+#pragma once
+#include "report/stored/samples.h"
+
+typedef enum {
+    SINCE_INTERRUPTION,
+    SINCE_CATCH_UP, /* its metrics, with times from the restart */
+    SINCE_WORST_WINDOW,
+} Since;
+
+/* Returns the value for Samples.lacks. */
+guint vintage_read(sqlite3 *db);
+
+static inline bool results_lack(const Samples *samples, Since feature)
+{
+    return samples->lacks >> feature & 1;
+}
