@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The order of events does not depend on the width of the buckets, on distances in time or on pauses:
  * time, round, class, destination, sender, and the own order of the sender. */
-#include "core/engine_front.h"
+#include "core/engine_order.h"
 
 #include <string.h>
 
@@ -438,6 +438,36 @@ static void events_in_the_past_are_refused(void)
     g_test_trap_assert_failed();
 }
 
+static bool is_odd(const void *data, uint32_t word) { return word % 2; }
+
+static void expect_word(Engine *engine, uint32_t word)
+{
+    Event event;
+    g_assert_true(engine_next(engine, SIM_S, &event));
+    g_assert_cmpuint(event.word, ==, word);
+}
+
+static void preferred_messages_pass_only_those_of_their_sender(void)
+{
+    Engine *engine = engine_new(SIM_S, 10);
+    engine_prefer(engine, is_odd, NULL);
+    engine_at(engine, 4, EVENT_MESSAGE, 1, 2, 100);
+    for (uint32_t word = 10; word < 14; word++) engine_at(engine, 5, EVENT_MESSAGE, 1, 3, word);
+    for (uint32_t word = 20; word < 22; word++) engine_at(engine, 5, EVENT_MESSAGE, 1, 2, word);
+    for (uint32_t word = 30; word < 32; word++) engine_at(engine, 5, EVENT_WORKLOAD, 1, 1, word);
+    expect_word(engine, 100);
+
+    engine_at(engine, 5, EVENT_MESSAGE, 1, 2, 22);      /* the bucket is sorted by now */
+    engine_at(engine, 5, EVENT_MESSAGE, 1, 2, 23);
+    expect_word(engine, 30);
+
+    engine_at(engine, 5, EVENT_MESSAGE, 1, 3, 17);      /* the next round */
+    engine_in_round(engine, 0, 1, 3, 15);
+    const uint32_t rest[] = { 31, 21, 23, 20, 22, 11, 13, 15, 10, 12, 17 };
+    for (size_t i = 0; i < G_N_ELEMENTS(rest); i++) expect_word(engine, rest[i]);
+    engine_free(engine);
+}
+
 #define CASE(name) g_test_add_func("/engine/" #name, name)
 
 int main(int argc, char **argv)
@@ -447,6 +477,7 @@ int main(int argc, char **argv)
     CASE(many_events_at_one_instant_follow_the_reference);
     CASE(equal_times_run_by_class_then_destination_then_sender);
     CASE(events_added_for_now_belong_to_the_next_round);
+    CASE(preferred_messages_pass_only_those_of_their_sender);
     CASE(the_end_is_inclusive_and_a_run_can_continue);
     CASE(all_times_up_to_the_largest_work);
     CASE(pending_events_are_listed_with_their_time);
