@@ -9,7 +9,7 @@
 #include "core/metric_text.h"
 #include "metric/built_in.h"
 
-#define RATIOS "delivery_ratio_worst delivery_ratio_slowest"
+#define RATIOS "delivery_ratio_worst arrival_ratio_worst delivery_ratio_slowest"
 #define TAILS "latency_worst_p99_ms latency_lossiest_p99_ms"
 #define FOR_GOALS "latency_slowest_mean_ms latency_lossiest_p99_ms latency_lossiest_mean_ms"
 #define AN_EVENT "a failure after the first publication, such as at = 5 s in [failure NAME]"
@@ -19,10 +19,12 @@ static const MetricName names[] = {
     { "delivery_ratio_worst", "%", "delivery ratio, worst window", BETTER_HIGHER, 0,
       "lowest delivery ratio of any window, which lasts 10 s unless `worst-window` is set; it is the mean of the shares "
       "that the publications reach, so one weighs no less while nodes are down" },
+    { "arrival_ratio_worst", "%", "delivery ratio (also late), worst window", BETTER_HIGHER, 0,
+      "delivery_ratio_worst as without the deadline" },
     { "latency_worst_p99_ms", "ms", "latency p99, worst window", BETTER_LOWER, 0,
       "latency_p99_ms of the window in which it is highest" },
     { "delivery_ratio_slowest", "%", "delivery ratio, slowest window", BETTER_HIGHER, 0,
-      "delivery_ratio of the window of latency_worst_p99_ms" },
+      "delivery_ratio of the window of latency_worst_p99_ms, with the late copies" },
     { "latency_slowest_mean_ms", "ms", "mean latency, slowest window", BETTER_LOWER, 0,
       "latency_mean_ms of the window of latency_worst_p99_ms" },
     { "latency_lossiest_p99_ms", "ms", "latency p99, window with most misses", BETTER_LOWER, 0,
@@ -41,6 +43,10 @@ METRIC_TEXTS(names, { FOR_GOALS " worst_window_s", METRIC_NEEDS, AN_EVENT },
              { "receivers_gone", METRIC_NEEDS, "a failure that leaves no receiver" },
              { FOR_GOALS " worst_window_s receivers_gone", METRIC_OF_WHOLE_RUN, "" },
              { "delivery_ratio_worst latency_worst_p99_ms delivery_ratio_slowest", METRIC_OF_WHOLE_RUN, "" })
+
+METRIC_TEXTS(names, { "delivery_ratio_worst", METRIC_WITH_LATE, "arrival_ratio_worst" },
+             { "arrival_ratio_worst", METRIC_NEEDS, "a deadline in [scenario]" },
+             { "arrival_ratio_worst", METRIC_OF_WHOLE_RUN, "" })
 
 METRIC_TEXTS(names, { "delivery_ratio_worst", METRIC_HEADING, "delivery ratio in the worst window" },
              { "latency_worst_p99_ms", METRIC_HEADING, "latency in the worst window, 99th percentile" })
@@ -81,15 +87,20 @@ static void report_latencies(const WorstWindows *worst, Report *out)
     }
 }
 
+static void report_window(Report *out, const char *name, const WindowDeliveries *window)
+{
+    report_weighted(out, name, window->reached, (double)window->delivered, (double)window->expected);
+}
+
 static void deliveries(const Deliveries *part, Report *out)
 {
     const WorstWindows *worst = part->worst;
     if (!worst || !worst->lossiest.expected)
         return;
 
-    const WindowDeliveries *lossiest = &worst->lossiest;
-    report_weighted(out, "delivery_ratio_worst", lossiest->reached, (double)lossiest->delivered,
-                    (double)lossiest->expected);
+    report_window(out, "delivery_ratio_worst", &worst->in_time);
+    if (report_counts_late(out))
+        report_window(out, "arrival_ratio_worst", &worst->lossiest);
     report_latencies(worst, out);
     if (worst->lacks_receivers)
         report_value(out, "receivers_gone", 1);

@@ -161,11 +161,11 @@ static void duplicates_depend_on_the_last_start(void)
     g_assert_cmpfloat(metric_value(one, "deliveries"), ==, 2);
 }
 
-static void a_delivery_after_the_deadline_does_not_count(void)
+static void a_late_copy_is_a_miss_with_a_latency(void)
 {
     g_autoptr(RunResult) late = chain("deadline = 25 ms", ONE, "");
     assert_ratios(late, OF(2, 3), OF(2, 3), OF(2, 3));
-    g_assert_cmpfloat(metric_value(late, "latency_max_ms"), ==, 20);
+    g_assert_cmpfloat(metric_value(late, "latency_max_ms"), ==, 30);
     g_autoptr(RunResult) just = chain("deadline = 30 ms", ONE, "");
     assert_ratio(just, "delivery_ratio", 3, 3);
     g_autoptr(RunResult) after = chain("deadline = 25 ms", ONE, CRASH("3", "2 s"));
@@ -272,7 +272,7 @@ int main(int argc, char **argv)
     CASE(members_that_were_down_have_no_latency);
     CASE(a_chain_has_no_duplicates);
     CASE(duplicates_depend_on_the_last_start);
-    CASE(a_delivery_after_the_deadline_does_not_count);
+    CASE(a_late_copy_is_a_miss_with_a_latency);
     CASE(nodes_outside_the_group_forward);
     CASE(metrics_of_parts_can_be_named);
     CASE(the_warmup_is_not_counted);

@@ -25,8 +25,8 @@ def by_hand():
 
     recovery = "recover-after = 2 s; [protocol] kind = tree; repair = grandparent; recover = yes; "
     expect("a copy after the restart is no miss", crash(3, 5015, recovery), missed_by_departure=0, delivery_ratio=1)
-    expect("unless it comes after the deadline", crash(3, 5015, recovery + "[scenario] deadline = 1 s"),
-           missed_by_departure=1, delivery_ratio=27 / 28)
+    expect("nor is a late one, for the latency", crash(3, 5015, recovery + "[scenario] deadline = 1 s"),
+           missed_by_departure=0, delivery_ratio=27 / 28)
     group = CHAIN + "[workload w] group = g; [group g] members = 2..3; join = 0 s; session = 5025 ms"
     expect("a member that unsubscribes before its copy comes", group, missed_by_departure=1, delivery_ratio=11 / 12)
     check("missed_by_departure" not in metrics(CHAIN), "a run without failures lacks the metric")
@@ -35,7 +35,7 @@ def by_hand():
 def recount(rows, outages):
     """The limit has an error of up to 3.2 %, so this returns two bounds."""
     (p99,), = rows("SELECT value / 1000 FROM metric WHERE name = 'latency_p99_ms'")
-    delivered = set(rows("SELECT publication, node FROM delivery"))
+    delivered = set(rows("SELECT publication, node FROM delivery UNION SELECT publication, node FROM arrival"))
     waits = [at - published for number, published in rows("SELECT publication, published_s FROM publication")
              for node, at in outages.items() if at > published and (number, node) not in delivered]
     return sum(wait <= p99 for wait in waits), sum(wait <= 1.032 * p99 for wait in waits)
@@ -64,5 +64,5 @@ def random_crashes(protocol, settings):
 
 by_hand()
 random_crashes("kind = flood", "")
-random_crashes("kind = tree; repair = grandparent; recover = yes", "deadline = 1.5 s")
+random_crashes("kind = tree; repair = grandparent; recover = yes", "deadline = 1.5 s; drain = 1 s")
 end()

@@ -111,7 +111,6 @@ typedef struct {
     bool vertical;
     bool floor;              /* no value can be lower: the line is solid, and the area below it grey */
     bool asked;              /* the axis grows by any length to show it */
-    bool cuts;               /* greater values are left out, so the axis grows more than usual to show it */
     const char *word, *text; /* a short and a complete name, such as "goal" and "goal: at most 400 ms" */
     const char *about;       /* a sentence for the caption, or NULL */
     const char *written;     /* interned: identifies a line of the key `marks`; else NULL */

@@ -7,8 +7,7 @@
 #include "report/stored/settings.h"
 #include "scenario/ini.h"
 
-#define GROWTH 1.5        /* an axis grows by at most this factor to show a line that nobody has asked for */
-#define GROWTH_TO_CUT 5.0 /* the same, if the values beyond the line are left out */
+#define GROWTH 1.5 /* an axis grows by at most this factor to show a line that nobody has asked for */
 
 enum { MOST_GOALS = 2 }; /* more expectations on a metric are checks of its values, not goals */
 
@@ -84,14 +83,12 @@ static void add(const GuideBuilder *marking, FrameGuide guide)
 static void add_deadline(const GuideBuilder *marking)
 {
     const char *deadline = plot_shared(marking->samples, marking->ask, "scenario", "deadline");
-    bool cuts = marking->ask->make == plot_time && headline_stream_has_misses(marking->samples);
     SimTime time;
     if (deadline && parse_duration(deadline, &time, NULL))
         add(marking, (FrameGuide){ .at = axis_value(marking->axis, (double)time, UNIT_TIME),
                                    .word = "deadline",
                                    .text = text_of("deadline", deadline),
-                                   .about = "Later deliveries do not count.",
-                                   .cuts = cuts });
+                                   .about = "Later copies are misses for the delivery ratio." });
 }
 
 /* Reads an [expect] that sets a bound on the metric for all variants and sweep points. */
@@ -202,7 +199,7 @@ void marks_extend(const GArray *guides, const PlotAxis *axis, bool vertical, Ext
     for (guint i = 0; i < guides->len; i++) {
         const FrameGuide *guide = guide_at(guides, i);
         bool near_all = axis->is_share && !axis->missed && data.most <= 100;
-        bool above = guide->at <= (guide->cuts ? GROWTH_TO_CUT : GROWTH) * data.most || (near_all && data.most > 40);
+        bool above = guide->at <= GROWTH * data.most || (near_all && data.most > 40);
         bool below = near_all ? 100 - guide->at <= GROWTH * fmax(100 - data.least, 5) : guide->at >= data.least / 10;
         if (guide->vertical == vertical && (guide->asked || (above && below)))
             extent_add(values, guide->at);

@@ -199,19 +199,10 @@ PlotSheet *plot_parts(Samples *samples, const PlotAsk *ask)
 
 /* ---- axes ---- */
 
-/* Returns what stands between the label of a metric and the deadline that limits it; NULL if none does. */
-static const char *limited_as(const Samples *samples, const char *metric)
+/* Adds the deadline to the label, as in "delivery ratio within 2 s". */
+static void name_deadline(PlotAxis *axis, Samples *samples, const PlotAsk *ask)
 {
-    const MetricName *known = measure_find(metric);
-    if (metric_is_reach(known))
-        return "";
-    return metric_is_delivery_latency(known) && headline_stream_has_misses(samples) ? " of deliveries" : NULL;
-}
-
-/* Adds the deadline to the label, as in "delivery ratio within 2 s".  `words` are those of limited_as(). */
-static void name_deadline(PlotAxis *axis, Samples *samples, const PlotAsk *ask, const char *words)
-{
-    const char *deadline = words ? plot_shared(samples, ask, "scenario", "deadline") : "";
+    const char *deadline = plot_shared(samples, ask, "scenario", "deadline");
     SimTime time;
     if (deadline && !parse_duration(deadline, &time, NULL))
         return;
@@ -220,7 +211,7 @@ static void name_deadline(PlotAxis *axis, Samples *samples, const PlotAsk *ask, 
     if (axis->missed)
         relation = deadline ? " or later than " : " or too late";
 
-    g_autofree char *noun = g_strconcat(axis->noun, words, relation, deadline, NULL);
+    g_autofree char *noun = g_strconcat(axis->noun, relation, deadline, NULL);
     axis_rename(axis, noun);
 }
 
@@ -248,7 +239,8 @@ PlotAxis view_metric_axis(Samples *samples, const PlotAsk *ask, const char *metr
     name_items(&axis, metric);
     axis_rename(&axis, account_words(samples, axis.noun));
 
-    name_deadline(&axis, samples, ask, limited_as(samples, metric));
+    if (metric_is_reach(measure_find(metric)))
+        name_deadline(&axis, samples, ask);
     return axis;
 }
 
@@ -258,11 +250,10 @@ PlotAxis view_axis(Samples *samples, const PlotAsk *ask, const PlotRoles *roles,
         return view_metric_axis(samples, ask, roles->metrics[0], most, wish);
 
     PlotAxis axis = axis_new(roles->subject, measure_scale(roles->metrics[0], most), wish);
-    const char *words = limited_as(samples, roles->metrics[0]);
     for (char **metric = roles->metrics; *metric; metric++)
-        if (g_strcmp0(limited_as(samples, *metric), words) != 0)
+        if (!metric_is_reach(measure_find(*metric)))
             return axis;
-    name_deadline(&axis, samples, ask, words);
+    name_deadline(&axis, samples, ask);
     return axis;
 }
 

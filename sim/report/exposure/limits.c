@@ -30,24 +30,14 @@
 /* At 80 % load, the interval alone proves a limit 5 % below the p99 in 30 % of the samples of 4,000 calls. */
 #define CALLS_FOR_BUSY_TAIL 20000.0
 
-/* Returns the copies that were not duplicates, per delivery.  It exceeds 1 if copies came after the deadline, went to
- * relays that are no members, or were parts of a publication. */
-static double first_copies_per_delivery(const RunSet *runs)
-{
-    return runs_total(runs, "redundancy").denominator / runs_total(runs, "deliveries").value;
-}
-
 bool deadline_is_far(const RunSet *runs)
 {
     double deadline = value_constant(settings_value(runs->setting, "scenario", "deadline"));
     if (!isfinite(deadline))
         return true;
 
-    /* The latency leaves out the deliveries that have missed the deadline, and no metric counts them. */
-    double run_length = runs_total(runs, "load_mean").mean / runs_total(runs, "messages_per_node_s").mean * SIM_S;
-    bool may_have_expired =
-        deadline < run_length && runs_total(runs, "delivery_ratio").mean < 1 && first_copies_per_delivery(runs) > 1;
-    return !may_have_expired && deadline >= SAFETY_FACTOR * runs_total(runs, "latency_max_ms").max * SIM_MS;
+    bool has_late = runs_total(runs, "late_ratio").max > 0; /* such as those after a restart, which have no latency */
+    return !has_late && deadline >= SAFETY_FACTOR * runs_total(runs, "latency_max_ms").max * SIM_MS;
 }
 
 /* A mean or a percentile can rise to the time of the slowest delivery or call, if a failure hits more of them. */
@@ -149,9 +139,11 @@ static double hops(const RunSet *runs)
     return runs_total(runs, "hops_max").max;
 }
 
+/* There are more first copies than deliveries if they were late, went to relays, or were parts of a publication. */
 static double stored_publications(const RunSet *runs)
 {
-    return runs_total(runs, "publications").max * fmax(first_copies_per_delivery(runs), 1);
+    double per_delivery = runs_total(runs, "redundancy").denominator / runs_total(runs, "deliveries").value;
+    return runs_total(runs, "publications").max * fmax(per_delivery, 1);
 }
 
 static double bytes_of_node(const RunSet *runs)

@@ -12,8 +12,6 @@
 #define CELL_NOT_MID_STREAM "not mid-stream"
 #define CELL_UNDEFINED "undefined"
 
-#define CELL_NONE_IN_TIME "none in time" /* stands in place of "no delivery" if there is a deadline */
-
 /* Conditions that qualify a cell or a row, in the order of their footnotes.  A set has the bit 1 << mark for each. */
 typedef enum {
     MARK_ABSENCE,

@@ -7,6 +7,7 @@
 #include "core/compare.h"
 #include "report/format/measure.h"
 #include "report/stored/headline.h"
+#include "report/stored/late_copies.h"
 
 #define DEPARTED "missed_by_departure"
 #define WHOLE "delivery_ratio"
@@ -14,7 +15,10 @@
 static bool applies_to(const char *share)
 {
     g_autofree char *base = measure_base(share);
-    static const char *const ratios[] = { WHOLE, HEADLINE_WORST, "delivery_ratio_slowest", HEADLINE_OF_FAILURE, NULL };
+    static const char *const ratios[] = {
+        WHOLE,           HEADLINE_WORST,        "delivery_ratio_slowest", HEADLINE_OF_FAILURE,
+        "arrival_ratio", "arrival_ratio_worst", "arrival_ratio_failure",  NULL
+    };
     return g_strv_contains(ratios, base) && measure_is_built_in(base) && measure_is_built_in(DEPARTED);
 }
 
@@ -27,7 +31,7 @@ static double ratio_without_departures(double ratio, double delivered, double ot
 static double other_misses_in(const Samples *samples, RowId row, uint32_t replication)
 {
     guint count;
-    const Sample *runs = samples_of_named(samples, row, WHOLE, &count);
+    const Sample *runs = samples_of_named(samples, row, ratio_with_late(samples, WHOLE), &count);
     const Sample *run = count ? bsearch(&replication, runs, count, sizeof *runs, compare_u32) : NULL;
     double departed = samples_named_at(samples, row, DEPARTED, replication);
 

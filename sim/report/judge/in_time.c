@@ -2,8 +2,8 @@
 /* The verdict on the deliveries in time has two steps.
  *
  * First, three tests decide whether a row differs from its baseline at all.  Two use the smaller median of the two
- * rows and their smaller 99th percentile, at a level of 2.5 % for both together.  The third uses the delivery ratio,
- * or the share at the shorter deadline, at 5 %.  All have Holm's correction for all rows.
+ * rows and their smaller 99th percentile, at a level of 2.5 % for both together.  The third uses the share that
+ * arrives at all, at 5 %.  All have Holm's correction for all rows.
  *
  * Second, a column counts as a lead if it differs by a percentage point, with p < 0.05.  A lead of less than one
  * point counts only if there is no larger one. */
@@ -46,31 +46,20 @@ static GArray *choose_limits(const Samples *samples, const char *ratio)
 {
     SimTime low = SIM_NEVER;
     SimTime high = 0;
-    SimTime last_deadline = 0;
     FOR_ROWS (row, samples) {
         SimTime median = latencies_quantile(samples, ratio, row, MEDIAN);
         SimTime tail = latencies_quantile(samples, ratio, row, TAIL);
-        SimTime deadline = row_deadline(samples, row);
 
         low = MIN(low, median);
-        last_deadline = MAX(last_deadline, deadline);
         if (tail != SIM_NEVER)
             high = MAX(high, tail);
     }
 
-    GArray *limits = round_times_between(low, high, MAX_LIMITS);
-    if (limits->len) {
-        SimTime *last = &g_array_index(limits, SimTime, limits->len - 1);
-        *last = MIN(*last, last_deadline);
-    }
-    return limits;
+    return round_times_between(low, high, MAX_LIMITS);
 }
 
 double in_time_share(const InTime *in_time, RowId row, SimTime limit)
 {
-    if (limit > row_deadline(in_time->samples, row))
-        return NAN;
-
     g_autoptr(GArray) runs = latencies_within(in_time->samples, in_time->ratio, row, limit);
     return runs_estimate(in_time->ratio, runs, false, NULL, SAMPLES_CONFIDENCE).value;
 }
@@ -95,18 +84,13 @@ static ShareTest test_at(const InTime *in_time, RowPair rows, SimTime time)
                         .finding = finding_of_difference(in_time->samples, rows, in_time->ratio, paired) };
 }
 
-/* With equal deadlines, this is the test of the delivery ratio, which can be exact although the times are random. */
+/* This is the test of the ratio with the late copies, which can be exact although the times are random. */
 static ShareTest final_test(const InTime *in_time, RowPair rows)
 {
     const Samples *samples = in_time->samples;
-    SimTime own = row_deadline(samples, rows.other);
-    SimTime base = row_deadline(samples, rows.base);
-    if (own != base)
-        return test_at(in_time, rows, earlier(own, base));
-
-    guint ratio = (guint)samples_find(samples->metrics, in_time->ratio);
+    guint ratio = (guint)samples_find(samples->metrics, ratio_with_late(samples, in_time->ratio));
     Paired paired = row_pair_difference(samples, DIFFERENCE_OF_MEANS, rows, ratio).paired;
-    return (ShareTest){ .time = own, .finding = finding_of_difference(samples, rows, in_time->ratio, paired) };
+    return (ShareTest){ .time = SIM_NEVER, .finding = finding_of_difference(samples, rows, in_time->ratio, paired) };
 }
 
 static TestedPair test_pair(const InTime *in_time, InTimeRow *row)
@@ -114,9 +98,8 @@ static TestedPair test_pair(const InTime *in_time, InTimeRow *row)
     RowPair rows = row->rows;
     TestedPair pair = { .row = row, .tests[AT_END] = final_test(in_time, rows) };
 
-    SimTime end = pair.tests[AT_END].time;
-    pair.tests[AT_MEDIAN] = test_at(in_time, rows, earlier(smaller_quantile(in_time, rows, MEDIAN), end));
-    pair.tests[AT_TAIL] = test_at(in_time, rows, earlier(smaller_quantile(in_time, rows, TAIL), end));
+    pair.tests[AT_MEDIAN] = test_at(in_time, rows, smaller_quantile(in_time, rows, MEDIAN));
+    pair.tests[AT_TAIL] = test_at(in_time, rows, smaller_quantile(in_time, rows, TAIL));
     return pair;
 }
 
@@ -172,16 +155,12 @@ static GArray *tested_leads(const InTime *in_time, const TestedPair *pair)
     return leads;
 }
 
-/* Tests the limits that both rows have.  Returns an array of ShareTest. */
+/* Tests each limit.  Returns an array of ShareTest. */
 static GArray *test_columns(const InTime *in_time, const TestedPair *pair)
 {
     GArray *columns = g_array_new(FALSE, FALSE, sizeof(ShareTest));
     for (guint i = 0; i < in_time->limits->len; i++) {
-        SimTime limit = g_array_index(in_time->limits, SimTime, i);
-        if (limit > pair->tests[AT_END].time)
-            break;
-
-        ShareTest test = test_at(in_time, pair->row->rows, limit);
+        ShareTest test = test_at(in_time, pair->row->rows, g_array_index(in_time->limits, SimTime, i));
         g_array_append_val(columns, test);
     }
     return columns;

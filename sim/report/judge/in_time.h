@@ -27,5 +27,5 @@ InTime *in_time_new(const Samples *samples, Baseline baseline);
 void in_time_free(InTime *in_time);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC(InTime, in_time_free)
 
-/* The mean over the runs.  NaN beyond the row's deadline, or if the row has no delivery ratio. */
+/* The mean over the runs.  NaN if the row has no delivery ratio. */
 double in_time_share(const InTime *in_time, RowId row, SimTime limit);

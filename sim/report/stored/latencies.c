@@ -3,9 +3,7 @@
 
 #include <math.h>
 
-#include "core/compare.h"
 #include "core/declared.h"
-#include "core/histogram_bucket.h"
 #include "report/stored/headline.h"
 #include "report/stored/vintage.h"
 #include "report/stored/work.h"
@@ -101,34 +99,12 @@ static GArray *tested_shares(const RowTimes *times, const RowTimes *rival, doubl
     return shares;
 }
 
-/* The shares of a row for a comparison with `rival`.  If the rival has the smaller deadline, that deadline divides a
- * bucket, of which only this row has the later part.  So that bucket can make up for a deficit, but gives no lead. */
-static GArray *shares_against(const Samples *samples, const char *ratio, RowId row, RowId rival, SimTime limit)
-{
-    const RowTimes *own = times_of_ratio(samples, ratio, row);
-    const RowTimes *other = times_of_ratio(samples, ratio, rival);
-    GArray *shares = tested_shares(own, other, (double)limit / SIM_MS);
-    SimTime deadline = row_deadline(samples, rival);
-    SimTime divided = (SimTime)histogram_lower_limit(histogram_position((uint64_t)deadline).bucket);
-    if (deadline >= row_deadline(samples, row) || limit < divided)
-        return shares;
-
-    g_autoptr(GArray) certain = tested_shares(own, other, (double)(divided - 1) / SIM_MS);
-    g_autoptr(GArray) partners = tested_shares(other, own, (double)limit / SIM_MS);
-    for (guint i = 0; i < shares->len; i++) {
-        Sample *run = &g_array_index(shares, Sample, i);
-        guint partner;
-        if (g_array_binary_search(partners, run, compare_u32, &partner))
-            run->value = CLAMP(g_array_index(partners, Sample, partner).value, g_array_index(certain, Sample, i).value,
-                               run->value);
-    }
-    return shares;
-}
-
 Paired latencies_difference(const Samples *samples, const char *ratio, RowPair rows, SimTime limit)
 {
-    g_autoptr(GArray) runs = shares_against(samples, ratio, rows.other, rows.base, limit);
-    g_autoptr(GArray) partners = shares_against(samples, ratio, rows.base, rows.other, limit);
+    const RowTimes *own = times_of_ratio(samples, ratio, rows.other);
+    const RowTimes *base = times_of_ratio(samples, ratio, rows.base);
+    g_autoptr(GArray) runs = tested_shares(own, base, (double)limit / SIM_MS);
+    g_autoptr(GArray) partners = tested_shares(base, own, (double)limit / SIM_MS);
     return row_pair_subtract(samples, rows, ratio, runs, partners, false);
 }
 

@@ -16,10 +16,10 @@ bool latencies_match_ratio(const Samples *samples, const char *ratio);
 const char *latencies_ratio(const Samples *samples);
 
 /* Returns a Sample for each run that has the ratio, sorted by replication.  With the limit SIM_NEVER, its value is the
- * ratio itself.  Free the array. */
+ * ratio with the late copies.  Free the array. */
 GArray *latencies_within(const Samples *samples, const char *ratio, RowId row, SimTime limit);
 
-/* Subtracts these shares as row_pair_difference() subtracts a metric.  The limit is at most the smaller deadline. */
+/* Subtracts these shares as row_pair_difference() subtracts a metric. */
 Paired latencies_difference(const Samples *samples, const char *ratio, RowPair rows, SimTime limit);
 
 /* The time in ms within which this share of the expected cases of all runs arrives; infinite if too many are missing. */

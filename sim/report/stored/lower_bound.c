@@ -33,7 +33,7 @@ static bool time_omits_receivers(const char *metric, RunsOfRow runs)
 {
     const MetricCases *cases = metric_cases(measure_find(metric));
     return cases && measure_is_time(metric) && is_delivery_ratio(cases->share) &&
-           value_of(runs, measure_of_same_part(cases->share, metric)) < 1;
+           value_of(runs, ratio_with_late(runs.samples, measure_of_same_part(cases->share, metric))) < 1;
 }
 
 /* True for the length of a gap or outage that had not ended in some run. */
@@ -96,7 +96,7 @@ static bool series_is_steady(const Samples *samples, RowId row, const char *metr
     return sql_next(growth) && fabs(query_number(growth, 0) - 1) < noise;
 }
 
-/* A longer stream cannot raise a latency that has reached the deadline, or that of a failure which has ended. */
+/* A longer stream cannot raise the latency of a failure which has ended. */
 bool latency_keeps_growing(const Samples *samples, RowId row, const char *metric)
 {
     const MetricName *declared = measure_find(metric);
@@ -107,9 +107,7 @@ bool latency_keeps_growing(const Samples *samples, RowId row, const char *metric
     if (g_str_equal(metric_cases(declared)->share, HEADLINE_OF_FAILURE) && facts->during.last < facts->stream.last)
         return false;
 
-    const double near = 0.9;
-    double longest = SIM_MS * samples_sums(samples, row, "latency_max_ms").mean;
-    return !(longest > near * (double)row_deadline(samples, row)) && !series_is_steady(samples, row, metric);
+    return !series_is_steady(samples, row, metric);
 }
 
 Bound row_bound(const Samples *samples, RowId row, const char *metric)

@@ -40,13 +40,6 @@ const char *times_ratio(const char *metric)
     return ratio && measure_is_built_in(ratio) ? measure_of_same_part(ratio, metric) : NULL;
 }
 
-SimTime row_deadline(const Samples *samples, RowId row)
-{
-    const char *text = settings_value(settings_of(samples, row), "scenario", "deadline");
-    SimTime deadline;
-    return text && parse_duration(text, &deadline, NULL) ? deadline : SIM_NEVER;
-}
-
 /* ---- reading ---- */
 
 /* Maps the name of a histogram to a table that maps a row and a replication (guint64) to their RunTimes. */
@@ -159,7 +152,7 @@ static RunTimes *find_other_times(const Samples *samples, const char *metric, gu
 static RowTimes *row_times_new(const Samples *samples, RowId row, const char *metric, const char *histogram)
 {
     const char *ratio = times_ratio(metric);
-    const char *counted = ratio ? ratio : metric;
+    const char *counted = ratio ? ratio_with_late(samples, ratio) : metric;
     bool is_of_deliveries = ratio && is_delivery_ratio(ratio);
     g_autofree char *of_all = is_of_deliveries ? g_strdup(HISTOGRAM_LATENCY) : measure_base(histogram);
 

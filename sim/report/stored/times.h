@@ -2,7 +2,7 @@
 /* The stored histograms of latencies and completion times.  All are read at the first call. */
 #pragma once
 #include "report/interval/pooled_times.h"
-#include "report/stored/samples.h"
+#include "report/stored/late_copies.h"
 
 /* The times behind a percentile in one row. */
 typedef struct {
@@ -41,6 +41,3 @@ void times_add_named_metrics(Samples *samples);
 /* within() is not exact if its limit splits a bucket.  Then this widens the interval of equal runs, which have so many
  * cases in all.  Returns other estimates unchanged. */
 Estimate times_allow_for_guess(const Samples *samples, RowId row, const char *metric, Estimate share, double cases);
-
-/* SIM_NEVER if the row has no deadline. */
-SimTime row_deadline(const Samples *samples, RowId row);

@@ -9,6 +9,7 @@ static const char *const first_releases[] = {
     [SINCE_INTERRUPTION] = "1.4.0",
     [SINCE_CATCH_UP] = "2.1.0",
     [SINCE_WORST_WINDOW] = "2.2.0",
+    [SINCE_LATE_COPIES] = "2.3.0",
 };
 
 guint vintage_read(sqlite3 *db)

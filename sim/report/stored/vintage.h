@@ -7,6 +7,7 @@ typedef enum {
     SINCE_INTERRUPTION,
     SINCE_CATCH_UP, /* its metrics, with times from the restart */
     SINCE_WORST_WINDOW,
+    SINCE_LATE_COPIES, /* those after the deadline count in latencies, hops and costs */
 } Since;
 
 /* Returns the value for Samples.lacks. */

@@ -133,18 +133,6 @@ Table *differences_make_in_time(const DifferenceTable *content, const InTime *in
 
 /* ---- notes ---- */
 
-static void explain_deadlines(const InTime *in_time, RowPair rows, Table *table)
-{
-    SimTime own = row_deadline(in_time->samples, rows.other);
-    SimTime base = row_deadline(in_time->samples, rows.base);
-    const GArray *limits = in_time->limits;
-
-    if (limits->len && MIN(own, base) < g_array_index(limits, SimTime, limits->len - 1))
-        table_note(table, "", "Cells beyond a row's deadline are empty.");
-    if (own != base)
-        table_note(table, "", "Two rows are compared up to the shorter of their deadlines.");
-}
-
 void differences_explain_in_time(const DifferenceTable *content, const InTime *in_time, Table *table)
 {
     differences_explain_cells(content, in_time->ratio, table);
@@ -154,7 +142,6 @@ void differences_explain_in_time(const DifferenceTable *content, const InTime *i
         RowPair rows = differences_pair(content, i);
         const InTimeRow *row = judged_row(in_time, rows.other);
         has_test |= !row->is_exact;
-        explain_deadlines(in_time, rows, table);
 
         if (row->decision.obstacle == OBSTACLE_STAR || row->decision.obstacle == OBSTACLE_UNFINISHED)
             table_note(table, "", "A marked value cannot win a comparison.");

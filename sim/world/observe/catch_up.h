@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Counts the gaps of restarted members.  A gap is a publication that was sent while a subscribed member was down, in an
- * outage with Outage.opens_gaps.  It is filled if the member ever receives it, even after the deadline or another crash,
- * and is open otherwise. */
+ * outage with Outage.opens_gaps.  It is filled if the member ever receives it, even after another crash, and is open
+ * otherwise. */
 #pragma once
 #include "world/observe/deliveries.h"
 

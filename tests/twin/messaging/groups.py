@@ -149,8 +149,8 @@ def model_groups(c, db):
             up = [(-NEVER, c.crash.at), (c.crash.until, NEVER)] if c.crash and c.crash.who == v else [(-NEVER, NEVER)]
             present = [(max(a, x), min(b, y)) for a, b in sessions[v] for x, y in up if max(a, x) < min(b, y)]
             others = [p for p in publications if p.source != v]
-            got = {p.time: p.arrivals[v][0] for p in others
-                   if p.arrivals[v] and p.arrivals[v][0] - p.time <= c.deadline}
+            first = {p.time: p.arrivals[v][0] for p in others if p.arrivals[v]}
+            got = {sent for sent, time in first.items() if time - sent <= c.deadline}
             count["all"] += len(others)
             count["deliveries"] += len(got)
             for p in others:
@@ -159,15 +159,15 @@ def model_groups(c, db):
                     count["expected and got"] += p.time in got
 
                 # A copy that follows an absence of its receiver has no latency.
-                if p.time in got and covers(present, p.time, got[p.time]):
-                    latencies.append(got[p.time] - p.time)
+                if p.time in first and covers(present, p.time, first[p.time]):
+                    latencies.append(first[p.time] - p.time)
                 if covers(present, p.time, min(c.end, p.time + c.deadline)):
                     count["stayed"] += 1
                     count["stayed and got"] += p.time in got
             for a, b in present:
                 if a >= g.start and any(a <= p.time < b for p in others):
                     count["joins"] += 1
-                    waits += sorted(time - a for time in got.values() if a <= time < b)[:1]
+                    waits += sorted(time - a for time in first.values() if a <= time < b)[:1]
     return dict({name: count[name] for name in ("deliveries", "payload_messages", "control_messages")},
                 delivery_ratio=ratio(count["expected and got"], count["expected"]), latency_mean_ms=mean_ms(latencies),
                 delivery_ratio_stayed=ratio(count["stayed and got"], count["stayed"]),

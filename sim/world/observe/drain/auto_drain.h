@@ -39,7 +39,7 @@ typedef struct Ending {
     uint64_t delivered;    /* the numerator of delivery_ratio */
     uint64_t deliveries;   /* also those to members that were not expected */
     uint64_t gaps, filled; /* the denominator and the numerator of caught_up_ratio */
-    uint64_t stayed;       /* the denominator of delivery_ratio_stayed */
+    bool stayed;           /* some member has stayed up from a publication until the end */
     double cost;           /* payload bytes per byte delivered */
     uint64_t events;       /* budget_events() */
     uint64_t returned;     /* those of them that are returned copies */

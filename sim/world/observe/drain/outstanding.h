@@ -36,15 +36,15 @@ bool any_copy_pending(const World *world);
 
 void awaited_add(Awaited *awaited, const PublicationState *publication, uint64_t members);
 
-/* True if a publication counts, has missed some members, is still in memory, and has not passed its deadline. */
-bool may_gain_deliveries(const World *world, const PublicationState *publication);
+/* True if a publication counts, has missed some members, and is still in memory. */
+bool may_gain_deliveries(const PublicationState *publication);
 
 /* Returns the number of `reachable` members that were up when the publication was made, and have never had it.  Fills
  * `bits`, unless it is NULL.  Both have one bit per node. */
 uint64_t members_open(const World *world, const PublicationState *publication, const uint64_t *reachable,
                       uint64_t *bits);
 
-/* Call it after the last event, before publications_evaluate().  It leaves out publications after their deadline. */
+/* Call it after the last event, before publications_evaluate(). */
 Outstanding outstanding_find(World *world);
 
 /* Who lacks a publication in the middle of a run.  The first three are members that were up when it was made. */

@@ -250,7 +250,7 @@ static Awaited search_all(Search search, const Outstanding *left, AwaitedTest *i
     Awaited found = { 0 };
     for (guint i = 0; i < world->publishing->due->len && !is_enough(left, &found); i++) {
         const PublicationState *publication = publication_due(world, i);
-        if (may_gain_deliveries(world, publication))
+        if (may_gain_deliveries(publication))
             awaited_add(&found, publication, members_reached(&search, publication));
     }
     return found;

@@ -71,6 +71,5 @@ void margin_segments(World *world, const Message *message, uint64_t bytes);
 /* Call these only if world_is_in_margin(). */
 void margin_sent(World *world, NodeId from, const Message *message, int copies, uint64_t bytes);
 void margin_copies(World *world, int64_t parts); /* corrects the copies that margin_sent() counts */
-void margin_reached(World *world, const PublicationState *publication,
-                    NodeId node); /* any node, also after the deadline */
+void margin_reached(World *world, const PublicationState *publication, NodeId node); /* any node */
 void margin_delivered(World *world, const PublicationState *publication, Delivery delivery);

@@ -185,8 +185,8 @@ static void failures_in_the_idle_time_cut_the_drain(void)
     static const Row rows[] = {
         { "40 10", 10, .reports = { { DISTORTED }, { .cost = 2 } } },
         { "40 10", 40, .reports = { { .fails_idle = true, .cost = 2.1 }, { .cost = 2 } } },
-        { "40 10", 10, .reports = { { .fails_idle = true }, { .stayed = 1 } } },
-        { "40 10", 40, .reports = { { .fails_idle = true, .stayed = 1, .deliveries = 1 }, { .stayed = 2 } } },
+        { "40 10", 10, .reports = { { .fails_idle = true }, { .stayed = true } } },
+        { "40 10", 40, .reports = { { .fails_idle = true, .stayed = true, .deliveries = 1 }, { .stayed = true } } },
         { "40 10", 40, .reports = { { DISTORTED, MORE } } },
         { "40 10", 40, .reports = { { DISTORTED }, { TOO_LARGE } } },
         { "40 39", 39, .reports = { { DISTORTED, .needed = 38 * SIM_S } } },

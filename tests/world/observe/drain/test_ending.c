@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* What a try of `drain = auto` reports at its end.  The patience of a flood is 8 s. */
 #include "metric/use.h"
+#include "world/observe/deliveries.h"
 #include "world/observe/staged.h"
 #include "world/changes.h"
 #include "world/observe/drain/quiescence.h"
@@ -29,7 +30,7 @@ static void the_patience_begins_after_deliveries_and_healings(void)
         { "", 12000, 0 },
         { "", 12001, 11 },
         { "", 15000, 13 },
-        { "scenario.deadline = 12 s", 15000, 12 },
+        { "scenario.deadline = 12 s", 15000, 13 },
         { "protocol.over = connection;network.connection-timeout = 3 s", 0, 24 },
         { OUTAGE(18, 100), 10000, 116 },
         { OUTAGE(18.001, 100), 10000, 0 },
@@ -130,7 +131,7 @@ static void a_failure_after_the_last_delivery_may_distort(void)
         g_test_message("row %zu", i);
         g_autoptr(World) world = staged_new("", rows[i].keys);
         world->seen.counters.bytes[MESSAGE_PAYLOAD] = 100 + rows[i].late;
-        world->seen.all.expected_stayed = rows[i].stayed;
+        world->observers.subtotals->has_lasting = rows[i].stayed;
         if (world->watched.margins) {
             world->now = 11 * SIM_S - 1;
             margin_sent(world, 0, &copy, 1, 100);
@@ -145,13 +146,14 @@ static void a_failure_after_the_last_delivery_may_distort(void)
 static void a_try_reports_its_counts(void)
 {
     g_autoptr(World) world = staged_new("", NULL);
-    world->seen.all = (Deliveries){ .delivered = 5, .deliveries = 6, .expected_stayed = 4, .useful = 60 };
+    world->seen.all = (Deliveries){ .delivered = 3, .late = 2, .deliveries = 4, .hops.count = 6, .useful = 60 };
+    world->observers.subtotals->has_lasting = true;
     world->seen.counters.bytes[MESSAGE_PAYLOAD] = 90;
     world->counters.timers = 7;
     world->observers.recorder->window = (CostWindow){ .needed = 17 * SIM_S, .wanted = 23 * SIM_S };
 
     Ending ending = completed(world, (Ending){ .last_stayed = 15 * SIM_S, .last_delivery = 15 * SIM_S });
-    g_assert_true(ending.delivered == 5 && ending.deliveries == 6 && ending.stayed == 4 && ending.events == 7);
+    g_assert_true(ending.delivered == 5 && ending.deliveries == 6 && ending.stayed && ending.events == 7);
     g_assert_true(ending.length == 20 * SIM_S && ending.needed == 7 * SIM_S && ending.cost_drain == 13 * SIM_S);
     g_assert_true(ending.cost == 1.5 && !ending.goes_on && !ending.patient_drain);
     g_assert_true(completed(world, (Ending){ .last_stayed = 15 * SIM_S + 1 }).goes_on);
@@ -181,8 +183,7 @@ static void the_end_cuts_off_deliveries(void)
         { "", 1, 8, 1, 1, 1 },
         { "", 1, 7, 0, 1, 1 },
         { "", 0, 8, 0, 0, 0 },
-        { "scenario.deadline = 11 s", 1, 8, 1, 1, 1 },
-        { "scenario.deadline = 10 s", 1, 8, 0, 0, 0 },
+        { "scenario.deadline = 10 s", 1, 8, 1, 1, 1 },
         { CRASH(12), 1, 8, 0, 0, 0 },
         { OUTAGE(12, 1), 1, 8, 0, 0, 1 },
         { OUTAGE(12, 8.000000001), 1, 8, 0, 0, 1 },

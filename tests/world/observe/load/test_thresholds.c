@@ -40,7 +40,7 @@ static void invent_quarter(World *world, const Row *row, int quarter)
     publication->slowest = SIM_S + row->lag[quarter] * SIM_MS;
     publication->expected = 1000;
     publication->delivered = 1000 - row->missed[quarter];
-    publication->late_stayed = MIN(row->late, row->missed[quarter]);
+    publication->late.expected = MIN(row->late, row->missed[quarter]);
 }
 
 static World *world_of(const Row *row)

@@ -89,15 +89,16 @@ static void a_run_records_why_publications_do_not_count(void)
     g_assert_cmpuint(facts->without_receiver, ==, 4);
 }
 
-/* The copies for node 2 are too late.  It has stayed for the last one only if it is up until after its deadline. */
+/* The copies for node 2 are too late.  It has stayed for the last one only if it is up until after its deadline.
+ * It has departed if it goes down before the copy comes, and never gets one. */
 static void a_receiver_stays_beyond_the_deadline(void)
 {
     static const struct {
         const char *sections, *stayed;
         double departed;
     } rows[] = {
-        { CRASH(f, 2, 11.05), "12/23", 1 },   { OUTAGE(f, 2, 11.05, 0.01), "12/23", 1 },
-        { CRASH(f, 2, 11.15), "12/23", NAN }, { CRASH(f, 2, 11.151), "12/24", 0 },
+        { CRASH(f, 2, 11.05), "12/23", 1 }, { OUTAGE(f, 2, 11.05, 0.01), "12/23", 0 },
+        { CRASH(f, 2, 11.15), "12/23", 1 }, { CRASH(f, 2, 11.151), "12/24", 1 },
         { CRASH(f, 2, 11.3), "12/24", 0 },
     };
     for (size_t i = 0; i < G_N_ELEMENTS(rows); i++) {
@@ -105,8 +106,7 @@ static void a_receiver_stays_beyond_the_deadline(void)
         g_autoptr(RunResult) result = run(sections);
         assert_ratio(result, "delivery_ratio", "12/24");
         assert_ratio(result, "delivery_ratio_stayed", rows[i].stayed);
-        if (!isnan(rows[i].departed))
-            g_assert_cmpfloat(fmax(metric_value(result, "missed_by_departure"), 0), ==, rows[i].departed);
+        g_assert_cmpfloat(fmax(metric_value(result, "missed_by_departure"), 0), ==, rows[i].departed);
     }
 }
 
