@@ -3,6 +3,8 @@
  * in a fibre needs for their great-circle distance.
  *
  * With random placement, a city with a higher weight gets more nodes.  The other placements ignore the weights. */
+#include "network/cities.h"
+
 #include <math.h>
 
 #include "core/file_report.h"
@@ -11,7 +13,6 @@
 #include "core/table/source.h"
 #include "dataset/cities.h"
 #include "graph/format/load.h"
-#include "network/network.h"
 
 typedef struct {
     char *path;
@@ -77,6 +78,18 @@ static uint32_t draw(const void *data, Random *random)
     double drawn = random_unit(random) * towns[places(data) - 1].weight;
     /* Find the first city at which the sum of the weights exceeds `drawn`. */
     return list_place(towns, places(data) - 1, weight, nextafter(drawn, INFINITY));
+}
+
+bool cities_are_equal(const Network *network, const void *config)
+{
+    if (network->draw != draw)
+        return false;
+
+    const Town *towns = towns_of(config);
+    for (uint32_t i = 1; i < places(config); i++)
+        if (towns[i].weight != towns[i - 1].weight + towns[0].weight)
+            return false;
+    return true;
 }
 
 static SimTime latency(const void *data, uint32_t a, uint32_t b)

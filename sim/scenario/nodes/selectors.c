@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "core/declared.h"
 #include "core/fault.h"
 #include "core/table/sheet.h"
 #include "failure/region.h"
@@ -135,6 +136,17 @@ static char *nodes_text(const Scenario *scenario, const Nodes *nodes, const char
     }
 }
 
+/* A count of brokers, or of the nodes of a core, is not drawn; see core_spread(). */
+static char *core_text(const Scenario *scenario, const Nodes *core)
+{
+    if (core->kind != NODES_COUNT && core->kind != NODES_SHARE && core->kind != NODES_RANDOM)
+        return nodes_text(scenario, core, "random");
+
+    uint32_t count = nodes_count(core, scenario->nodes);
+    return g_strdup_printf("%u node%s: the lowest numbers that are no source%s", count, count == 1 ? "" : "s",
+                           scenario->sites ? ", spread over the sites" : "");
+}
+
 /* Frees `text`, which may be NULL.  So may `key`. */
 static void add_line(GPtrArray *lines, const Section *section, const char *key, char *text)
 {
@@ -153,8 +165,11 @@ static void add_keys(GPtrArray *lines, const Scenario *scenario, const Section *
 
         const Nodes *nodes = (const void *)((const char *)config + p->offset);
         bool is_obvious = strcmp(p->name, "nodes") == 0 || strcmp(p->name, "members") == 0;
-        if (section_entry(section, p->name) || (nodes->kind == NODES_LISTED && scenario_names(scenario)))
-            add_line(lines, section, is_obvious ? NULL : p->name, nodes_text(scenario, nodes, "random"));
+        if (!section_entry(section, p->name) && (nodes->kind != NODES_LISTED || !scenario_names(scenario)))
+            continue;
+
+        char *text = key_is(p, KEY_SELECTS_CORE) ? core_text(scenario, nodes) : nodes_text(scenario, nodes, "random");
+        add_line(lines, section, is_obvious ? NULL : p->name, text);
     }
 }
 
