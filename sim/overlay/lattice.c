@@ -23,7 +23,14 @@ static void check(void *config, const Keys *keys)
 }
 
 static uint32_t nodes(const void *config) { return ((const Config *)config)->width * ((const Config *)config)->height; }
-static double degree(const void *config, double nodes) { return 4; }
+static double torus_degree(const void *config, double nodes) { return 4; }
+
+/* Each row and each column has one link less than in a torus. */
+static double grid_degree(const void *config, double nodes)
+{
+    const Config *c = config;
+    return 4 - 2.0 / c->width - 2.0 / c->height;
+}
 
 /* Links node y*width+x to the next node in its row and in its column.  If `closed` is true, the last node of each row
  * and column is linked to the first. */
@@ -62,7 +69,7 @@ const Overlay overlay_grid = {
         .source = "the mesh interconnect of parallel computers; no paper",
         .params = grid_params, .config_size = sizeof(Config), .check = check,
     },
-    .nodes = nodes, .degree = degree, .build = grid,
+    .nodes = nodes, .degree = grid_degree, .build = grid,
 };
 
 KIND_PHRASE(overlay_grid, "a grid of {width} by {height} nodes|a grid")
@@ -74,7 +81,7 @@ const Overlay overlay_torus = {
         .source = "the mesh interconnect of parallel computers; no paper",
         .params = torus_params, .config_size = sizeof(Config), .check = check,
     },
-    .nodes = nodes, .degree = degree, .build = torus,
+    .nodes = nodes, .degree = torus_degree, .build = torus,
 };
 
 KIND_PHRASE(overlay_torus,

@@ -12,6 +12,11 @@ static void fits(const void *config, uint32_t nodes, const Keys *keys)
                               nodes == 1 ? "" : "s");
 }
 
+static double degree(const void *config, double nodes)
+{
+    return 2;
+}
+
 static Topology *build(const void *config, const OverlayScope *scope, GError **error)
 {
     Edges edges = { 0 };
@@ -33,7 +38,7 @@ const Overlay overlay_ring = {
         .summary = "0 - 1 - 2 - ... - 0: two paths to every node",
         .source = "smallest mesh that stays connected after one failure; no paper",
     },
-    .fits = fits, .build = build,
+    .fits = fits, .degree = degree, .build = build,
 };
 
 KIND_PHRASE(overlay_ring, "a ring" GLOSS(": each node has two neighbors"))

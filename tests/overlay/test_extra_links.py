@@ -4,7 +4,7 @@ import collections
 import re
 
 from by_hand import expect, metrics, scenario
-from lab import check, end, run, says, write
+from lab import check, end, equal, run, says, write
 from lab import text as text_of
 
 TREE = "[network] latency = uniform(10 ms, 100 ms); [overlay] kind = kary-tree; arity = 3; nodes = 40; "
@@ -69,8 +69,25 @@ check(found["delivery_ratio"] == 1 and found["overlay_components"] == 1, "a link
 SITES = ("[nodes a] members = 0..4; [nodes b] members = 5..9; [network] sites = nodes(a), nodes(b); "
          "[overlay] kind = complete; nodes = 10; by-site = yes; ")
 check(len(links(SITES + "extra-links = 23; ")) == 45, "an overlay that is complete in each site has room for them")
-says(2, "only 23 unlinked pairs", "and the run refuses more than fit", "run", scenario(SITES + "extra-links = 35"),
-     "-o", "crowded", "-j1")
+says(0, "only 23 unlinked pairs", "if only a run can count them, it warns of more", "run",
+     scenario(SITES + "extra-links = 35"), "-o", "crowded", "-j1")
+equal(len(links(SITES + "extra-links = 35; ")), 45, "and links all pairs")
+
+write("two.csv", "from,to,ms,lost,rate\n0,1,10,1,5\n1,2,10,1,5\n2,3,10,1,5\n4,5,10,1,5\n")
+TWO = "[overlay] kind = file; path = two.csv; disconnected = "
+for overlay, pairs, unlinked in (("[overlay] kind = ring; nodes = 8", 28, 20), (TWO + "largest", 6, 3),
+                                 ("[overlay] kind = grid; width = 3; height = 3; nodes = 9", 36, 24),
+                                 ("[overlay] kind = torus; width = 3; height = 3; nodes = 9", 36, 18),
+                                 ("[overlay] kind = hypercube; dimension = 3; nodes = 8", 28, 16)):
+    equal(len(links(f"{overlay}; extra-links = {unlinked}; ")), pairs, f"all pairs fit: {overlay}")
+    says(2, f"at most {unlinked}", "and check refuses one more", "check",
+         scenario(f"{overlay}; extra-links = {unlinked + 1}"))
+
+# 1 kB needs 8 s on each link.  Node 1 is down, so only the extra link is used.
+SLOW = FILE + "[network] link-bandwidth = 1 kbit/s; [workload w] publications = 1; [failure f] kind = crash; nodes = 1; "
+expect("a new link has the bandwidth of all links", SLOW, latency_max_ms=8000 + 40, link_messages=3)
+expect("and their loss", FILE + "[network] loss = 100 %", delivery_ratio=0)
+says(0, "link-bandwidth", "why finds that limit", "why", scenario(SLOW + "[scenario] deadline = 1 s"), "-j1")
 
 for status, text, part in (
         (2, TREE + "extra-links = 742", "s.ini:9: [overlay] extra-links: 742 links are more than the unlinked pairs"),
@@ -79,6 +96,10 @@ for status, text, part in (
         (2, "[overlay] kind = hyparview; extra-links = 1", "needs a static overlay"),
         (2, TREE + "parents = 2; extra-links = 1", "'parents'"),
         (2, FILE + "directed = yes", "'directed'"),
+        (2, TWO + "largest; extra-links = 1; [network] loss = link(lost, %)", "extra-links: the file has no losses"),
+        (2, TWO + "largest; extra-links = 1; [network] link-bandwidth = link(rate, Mbit/s)", "has no bandwidths"),
+        (2, TWO + "keep; extra-links = 1; [network] latency = link(ms, ms)", "extra-links: the file has 2 components"),
+        (0, TWO + "largest; extra-links = 1; [network] latency = link(ms, ms)", ""),
         (2, TREE + "extra-links = 0.5", "percentage"),
         (2, TREE + "extra-links = -1", "whole number"),
         (0, TREE + "extra-links = 1 %", "adds no link"),

@@ -7,11 +7,14 @@
 #include "core/error.h"
 #include "core/file.h"
 #include "core/spelling.h"
+#include "graph/analyse.h"
 #include "graph/format/link_values.h"
 #include "network/file_links.h"
 #include "scenario/effect/effects.h"
+#include "scenario/extra_links.h"
 #include "scenario/node_names.h"
 #include "scenario/nodes/make.h"
+#include "scenario/parents.h"
 
 typedef struct {
     const char *name;
@@ -144,7 +147,7 @@ static const double *values_of(const Making *making, const OverlayFile *file, co
 
 /* ---- the rules ---- */
 
-static char *link_name(const Topology *topology, NodeId a, NodeId b)
+char *file_link_name(const Topology *topology, NodeId a, NodeId b)
 {
     if (!topology->names)
         return g_strdup_printf("%u-%u", a, b);
@@ -186,7 +189,7 @@ static void add_rules(NetworkSettings *network, const Topology *topology)
                                                                 .latency = -1,
                                                                 .bandwidth.kind = LAW_ABSENT,
                                                                 .mtu = UINT64_MAX,
-                                                                .name = link_name(topology, a, b) };
+                                                                .name = file_link_name(topology, a, b) };
         }
     }
 }
@@ -236,6 +239,27 @@ static void fill_rule(const Making *making, uint32_t index, const double *losses
     }
 }
 
+/* An extra link has no row in the file.  Only its latency follows from the rows: it is that of the shortest path. */
+static void refuse_extra_links(const Making *making, const OverlayFile *file)
+{
+    const Keys *overlay = making_keys(making, "overlay", NULL);
+    const Section *network = network_section(making);
+    for (const LinkKey *key = link_keys; key < link_keys + LINK_KEYS; key++)
+        if (is_link_column(network, key->name))
+            keys_fault(overlay, EXTRA_LINKS_KEY,
+                       "the file has no %s for these links; remove this key, or write one value as '%s' in [network]",
+                       key->plural, key->name);
+
+    const Network *kind = scenario_network(making->scenario);
+    g_autofree uint32_t *labels = g_new(uint32_t, file->used->nodes + 1);
+    uint32_t components = kind && kind->after_overlay ? graph_components(file->used->graph, labels) : 1;
+    if (components > 1)
+        keys_fault(overlay, EXTRA_LINKS_KEY,
+                   "the file has %u components, so a link between them would have no latency; remove this key, or use "
+                   "disconnected = largest or another latency",
+                   components);
+}
+
 void file_links_fill(const Making *making)
 {
     Scenario *scenario = making->scenario;
@@ -246,6 +270,8 @@ void file_links_fill(const Making *making)
     const OverlayFile *file = scenario_file(scenario);
     if (file)
         note_latency_unit(scenario, file);
+    if (file && scenario_has_extra_links(scenario) && !scenario_is_directed(scenario))
+        refuse_extra_links(making, file);
 
     const double *losses = values_of(making, file, &link_keys[LOSS]);
     const double *rates = values_of(making, file, &link_keys[BANDWIDTH]);

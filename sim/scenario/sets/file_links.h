@@ -14,3 +14,6 @@ void file_links_fill(const Making *making);
 
 /* Frees all rules, also those of sections. */
 void network_links_free(NetworkSettings *network);
+
+/* Returns a name such as "Bonn-Ulm" for messages.  Free it. */
+char *file_link_name(const Topology *topology, NodeId a, NodeId b);

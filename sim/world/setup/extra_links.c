@@ -4,8 +4,8 @@
 #include "scenario/extra_links.h"
 
 #include "core/container/map.h"
-#include "core/error.h"
 #include "graph/edges.h"
+#include "world/features/notes.h"
 #include "world/setup/start.h"
 
 /* Adds `count` different pairs of these nodes that are not neighbors. */
@@ -48,26 +48,27 @@ static void graph_replace(World *world, Graph *graph)
     topology->columns = g_ptr_array_new();
 }
 
-bool extra_links_add(World *world, const Members *members_only, GError **error)
+void extra_links_add(World *world, const Members *members_only)
 {
     const Members *nodes = members_only ? members_only : &(Members){ .count = world->nodes };
     double count = scenario_extra_links(world->scenario, nodes->count);
     if (!count)
-        return true;
+        return;
 
     double pairs = nodes->count * (nodes->count - 1.0) / 2;
     double unlinked = world->graph ? pairs - (double)graph_links(world->graph) : 0;
     if (count > unlinked)
-        return error_set(error, SIM_ERROR_TOPOLOGY,
-                         "[overlay] " EXTRA_LINKS_KEY ": the overlay of this run has only %.0f unlinked pairs; use "
-                         "fewer links",
-                         unlinked);
+        run_remark(world, EXTRA_LINKS_KEY,
+                   "the overlay has only %.0f unlinked pairs, so it got that many extra links instead of %.0f, and is "
+                   "complete.  Lower " EXTRA_LINKS_KEY " in [overlay].",
+                   unlinked, count);
+    if (!unlinked)
+        return;
 
     Edges edges = { 0 };
     edges_add_graph(&edges, world->graph, NULL);
-    pairs_draw(world, nodes, (uint64_t)count, &edges);
+    pairs_draw(world, nodes, (uint64_t)fmin(count, unlinked), &edges);
     graph_replace(world, edges_graph(&edges, world->nodes));
     if (world->seen.components > 1)
         components_recount(world, nodes->count);
-    return true;
 }
