@@ -8,6 +8,7 @@
 #include "failure/domains.h"
 #include "failure/metric_names.h"
 #include "registry/plugins.h"
+#include "report/exposure/drawn_values.h"
 #include "report/format/layout.h"
 #include "report/judge/result_warnings.h"
 #include "report/setup/setup_private.h"
@@ -487,8 +488,54 @@ static bool took_nodes_down(const Description *setup, const Section *section)
 
 typedef enum { SOURCES_UNKNOWN, SOURCES_SPARED, SOURCES_EXPOSED } SourceRisk;
 
-/* Whether the failures that took nodes down spare the sources (FAILURE_SPARE); unknown if that depends on the row, or on
- * nodes that the scenario names. */
+/* Returns what a set or group is written to consist of; NULL if that varies. */
+static const char *written_members(const Description *setup, const Nodes *nodes)
+{
+    g_autofree char *title = g_strconcat(nodes->kind == NODES_SET ? "nodes " : "group ", nodes->group, NULL);
+    return description_shared(setup, title, "members") ?: description_shared(setup, "overlay", nodes->group);
+}
+
+/* True if these nodes are known to include a source, in some run or by their list. */
+static bool holds_source(const Description *setup, const char *text, bool follows_names)
+{
+    Nodes nodes = { 0 };
+    bool holds = false;
+    if (!text || !(follows_names ? nodes_parse : nodes_parse_members)(text, &nodes, NULL))
+        return false;
+
+    uint64_t source;
+    if (nodes.kind == NODES_LISTED) {
+        const char *only = setup_only_source(setup);
+        holds = only && parse_count(only, &source, NULL) && nodes_contain(&nodes, (NodeId)source);
+    } else if (nodes.group && follows_names) {
+        g_autofree char *metric = g_strdup_printf("sources[nodes.%s]", nodes.group);
+        holds = description_means(setup, metric).max > 0 || holds_source(setup, written_members(setup, &nodes), false);
+    } else {
+        holds = nodes.kind == NODES_ALL || (follows_names && nodes.kind == NODES_RANDOM);
+    }
+
+    nodes_clear(&nodes);
+    return holds;
+}
+
+/* True if chance can choose a source among the `nodes` of a failure.  Without an amount, a list fails as a whole. */
+static bool may_draw_source(const Description *setup, const Section *section, const Variant *kind, bool was_down)
+{
+    const char *nodes = description_values(setup, section->title, "nodes").text;
+    if (!nodes)
+        return true;
+
+    bool is_drawn = kind_trait_row(kind, TRAIT_KEEPS_STRIKING) != NULL;
+    for (const Param *param = kind->params; param->type; param++) {
+        const char *text = description_values(setup, section->title, param->name).text;
+        bool is_amount = key_is(param, KEY_AMOUNT) || key_is(param, KEY_ROUGH_AMOUNT);
+        is_drawn |= text && (is_amount || (param->type == PARAM_NODES && value_is_drawn(param, text)));
+    }
+    return is_drawn && (was_down || holds_source(setup, nodes, true));
+}
+
+/* Whether the failures that took nodes down spare the sources (FAILURE_SPARE); unknown if that depends on the row, or if
+ * the scenario names the victims. */
 static SourceRisk source_risk(const Description *setup)
 {
     bool was_down = description_means(setup, "publications_skipped").max > 0;
@@ -502,7 +549,7 @@ static SourceRisk source_risk(const Description *setup)
         bool spares = g_strcmp0(spare.text, "source") == 0;
         bool draws_nodes = kind && params_find(kind->params, "spare") &&
                            (was_down || !kind_always_has(kind, TRAIT_NOT_RANDOM)) &&
-                           !description_values(setup, section->title, "nodes").text;
+                           may_draw_source(setup, section, kind, was_down);
         sections++;
         sparing += spares && !spare.varies;
         exposing += !spares && !spare.varies && draws_nodes;
