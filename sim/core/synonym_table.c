@@ -164,6 +164,7 @@ const KeySynonyms key_synonyms[] = {
       "retransmit retransmission retransmissions resend nack arq reliable recovery catch-up resync backfill" },
     { "protocol", "broker", "retain", "retention persistence durable replay history catch-up recover buffer" },
     { "protocol", "tree", "failback", "switchback revert revertive preempt rebalance return restore" },
+    { "protocol", "broker", "failback", "switchback revert revertive preempt rebalance return restore" },
     { "protocol", "tree", "prune", "pruning pruned graft" },
     { "protocol", "tree", "relay", "leaf receive-only" },
     { "protocol", "tree", "buffer", "history cache" },

@@ -27,6 +27,9 @@ static const Param params[] = {
     TREE_CLOCK_PARAM,
     { "retry", PARAM_DURATION, FIELD(tree.retry), "1 s", 1, 9e18,
       "timeout of a request to a new broker, or for a missing publication", NULL },
+    { "failback", PARAM_DURATION, FIELD(tree.failback), "off", 1, 9e18,
+      "interval at which a client with a substitute broker asks its first broker to take it back; off: it stays",
+      NULL },
     PARAM_END
 };
 
@@ -64,7 +67,7 @@ const Protocol protocol_broker = {
                  "NATS does; a limit on unacknowledged publications; without `retain`, a source's buffer while it "
                  "reconnects; a limit on the attempts to reconnect",
         .note = "the timers are those of a tuned NATS, whose clients by default ping every 2 min, and take a random "
-                "server.  A client stays with its new broker when the former one returns.  A broker drops a client "
+                "server, and have no failback.  A broker drops a client "
                 "that is silent for `timeout`.  Heartbeats confirm publications, and requests follow the rules of "
                 "`tree` with recover = yes.  The section [broker] is not this protocol, but a broker of AMQP",
         .params = params, .config_size = sizeof(Config), .check = check,
@@ -84,6 +87,7 @@ KEY_FACTS(params, { "brokers", KEY_SELECTS_CORE, NULL }, { "brokers", KEY_HEADIN
           { "heartbeat timeout clock retry", KEY_MAY_DIFFER, NULL }, { "clock", KEY_ASSUMPTION, NULL })
 
 SUSPECT_BUSY_FACTS(params)
+TREE_FAILBACK_FACTS(params)
 
 KEY_DEFAULTS(params, { "retry", DEFAULT_PERIOD_TEXT, default_period })
 
@@ -94,6 +98,9 @@ SUSPECT_BUSY_CONTRASTS(params)
 KEY_PHRASES(params, { "brokers", "{brokers} [broker/brokers]", NULL },
             { "timeout", BRIEFLY("after {timeout} of silence, a client moves to the next broker", "timeout {timeout}"),
               NULL },
+            { "failback",
+              BRIEFLY("a client tries to return to its first broker every {failback}", "failback every {failback}"),
+              "failback is set" },
             { "retain", TERSELY("a client fetches what it missed in the last {retain}", "retention {retain}"),
               "retain is set" },
             { "retain", ESSENTIAL("no retention"), NULL })

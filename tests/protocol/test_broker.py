@@ -67,6 +67,29 @@ def moves():
     equal([senders(rows, number)[2] for number in (0, 9)], [1, 4], "a client takes the nearest, then the next nearest")
 
 
+def failback():
+    restart = "[workload w] publications = 20; start = 100 ms" + crash(2, more="recover-after = 6 s")
+    for keys in THREE, DEFAULT, RETAIN, DEFAULT + "retain = 10 min; ":
+        staying, returning = (rows_of(keys + more + restart) for more in ("", "failback = 2 s; "))
+        equal([senders(returning, 19)[client] for client in (4, 7)], [2, 2], "clients return to their first broker")
+        equal(received(returning, 4), received(staying, 4), "and miss nothing by that")
+
+    equal(senders(rows_of(THREE + "failback = 2 s; [workload w] publications = 20" + crash(2)), 19)[4], 1,
+          "a client keeps its substitute while that broker is down")
+    equal(rows_of(THREE + "failback = 2 s")(SIMULATED), rows_of(THREE)(SIMULATED), "without a failure, it costs nothing")
+
+
+def restarted_broker():
+    """At this rate, a publication reaches the broker before a peer has accepted it."""
+    for over in THREE, DEFAULT, DEFAULT + "[network] upload = 10 Mbit/s; [protocol] ":
+        for broker, downtime in (2, "10 s"), (2, "1 s"), (1, "10 s"), (1, "1 s"):
+            found = metrics(over + "retain = 10 min; [workload w] interval = 7 ms; publications = 3000" +
+                            crash(broker, more=f"recover-after = {downtime}"))
+            twice = found["duplicates[nodes.brokers]"]
+            check(twice < 50 and found["delivery_ratio"] == 1,
+                  f"broker {broker} fetches the history once after {downtime}", twice)
+
+
 def one_broker():
     """The star's hub is node 0, and node 3 publishes."""
     common = "[scenario] ties = by-number; [overlay] nodes = 12; [workload w] source = 3; publications = 20; "
@@ -260,7 +283,7 @@ def threads():
         equal(found[0], found[1], "two threads give the same results")
 
 
-for part in (routes, moves, one_broker, retention, returning_clients, groups, interest, connections, resuming_clients,
-             threads):
+for part in (routes, moves, failback, restarted_broker, one_broker, retention, returning_clients, groups, interest,
+             connections, resuming_clients, threads):
     part()
 end()

@@ -33,6 +33,7 @@ typedef struct {
     TreeState tree;
     SimTime started;    /* the last start without state */
     SimTime answered;   /* when a publication that the next request would name last arrived */
+    SimTime refill_end; /* until then, a broker expects more of the history from a peer */
     NodeId *candidates; /* of a client: all brokers, the nearest first; NULL until it needs them */
     bool awaits_expiry; /* a timer runs for the oldest stored publication */
 

@@ -72,6 +72,13 @@ static bool candidate_at(Node *self, uint32_t i, NodeId *node)
     return i <= shared->count + 1;
 }
 
+static NodeId first_broker(Node *self, NodeId node)
+{
+    const BrokerShared *shared = node_shared(self);
+    NodeId broker = shared->brokers[shared->home[node]];
+    return broker == node || node_is_unused(self, broker) ? NODE_NONE : broker;
+}
+
 /* ---- publications ---- */
 
 static bool has_expired(Node *self, uint32_t publication)
@@ -85,6 +92,21 @@ static bool may_request(Node *self, NodeId neighbor, uint32_t publication)
     return !has_expired(self, publication) &&
            (is_broker(self, neighbor) ||
             node_is_subscribed(self, neighbor, node_publication(self, publication)->group));
+}
+
+/* A client asks for all that it lacks as soon as it is accepted, and a restarted broker as soon as it has a peer. */
+static bool awaits_history(Node *self)
+{
+    const TreeView *view = tree_view(self, 0);
+    const BrokerState *state = node_state(self);
+    return view->is_root ? node_now(self) < state->refill_end : view->parent == NODE_NONE;
+}
+
+/* The next part of the history is due within a round trip; a second one is the margin. */
+static void refill_expect(Node *self, NodeId peer)
+{
+    BrokerState *state = node_state(self);
+    state->refill_end = node_now(self) + 2 * node_round_trip(self, peer) + 1;
 }
 
 /* Frees the publications that have expired, and starts a timer for the next one. */
@@ -216,6 +238,8 @@ static void receive_publication(Node *self, NodeId from, Message message)
         message.kind == TREE_RECOVERED && node_publication(self, message.publication)->published < state->started;
     if (!refills)
         broker_forward(self, from, message);
+    else if (is_broker(self, from))
+        refill_expect(self, from);
 }
 
 /* ---- the links between brokers ---- */
@@ -249,8 +273,11 @@ static void peer_accepts(Node *self, NodeId peer)
     bool was_alone = !has_peer(self);
     tree_latest_reset(view, peer, &tree_child_take(self, view, peer)->told);
     tree_watch_children(self, 0);
-    if (was_alone)
-        tree_ask_rest(self, 0, peer);
+    if (!was_alone)
+        return;
+
+    tree_ask_rest(self, 0, peer);
+    refill_expect(self, peer);
 }
 
 static void peer_beats(Node *self, NodeId peer, const Message *heartbeat)
@@ -322,6 +349,9 @@ static void broker_begin(Node *self, uint32_t index)
     const BrokerShared *shared = node_shared(self);
     if (node_now(self) > 0) {
         peers_ask(self);
+        if (shared->count > 1)
+            ((BrokerState *)node_state(self))->refill_end =
+                node_now(self) + ((const BrokerConfig *)node_config(self))->tree.retry;
         return;
     }
 
@@ -409,7 +439,7 @@ static SimTime latency_in(const void *scope, NodeId from, NodeId to)
 
 bool brokers_prepare(const void *config, const ProtocolScope *scope, void *data, GError **error)
 {
-    static const TreeRules rules = { candidate_at, may_request };
+    static const TreeRules rules = { candidate_at, may_request, first_broker, awaits_history };
     BrokerShared *shared = data;
     uint32_t nodes = scope->overlay->nodes;
     shared->tree =

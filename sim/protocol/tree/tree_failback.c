@@ -13,7 +13,7 @@ NodeId tree_failback_parent(Node *self, uint32_t tree, NodeId node)
     const TreeShared *shared = node_shared(self);
     if (config->failback <= 0 || config->join != TREE_JOIN_GIVEN)
         return NODE_NONE;
-    return shared->parents[tree][node];
+    return shared->rules ? shared->rules->initial_parent(self, node) : shared->parents[tree][node];
 }
 
 void tree_failback_schedule(Node *self, uint32_t tree)
