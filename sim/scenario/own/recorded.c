@@ -1,16 +1,21 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Checks that the runs will have the metrics that a file names: those of node sets, and those that [record] enables. */
+/* Checks that the runs will have the metrics that a file names: those of a part, such as a node set, and those that a key
+ * enables. */
 
 #include <string.h>
 
+#include "core/compare.h"
 #include "core/declared.h"
+#include "core/metric_text.h"
+#include "core/suggest.h"
 #include "core/warning.h"
+#include "network/file_links.h"
 #include "scenario/look.h"
 #include "scenario/metrics.h"
 #include "scenario/own/own.h"
 #include "scenario/sets/sets.h"
 
-extern const Metric metric_guarantees, metric_shape;
+extern const Metric metric_delivery, metric_guarantees, metric_shape;
 
 /* `when` is the value of the key `stretch` or `stress`. */
 static bool is_recorded(const Scenario *scenario, int when)
@@ -54,6 +59,7 @@ const MetricName *shape_metric_find(const char *name)
 /* What at least one run of a plan measures. */
 typedef struct {
     bool guarantees, shape;
+    bool late;    /* it has a deadline */
     bool repeats; /* a protocol counts repeated deliveries without being asked */
 } Measured;
 
@@ -84,6 +90,50 @@ static char *unknown_set(const Plan *plan, const char *metric)
     return g_steal_pointer(&set);
 }
 
+/* Adds the parts that the runs report, such as "workload.news". */
+static void add_parts(GHashTable *parts, const Scenario *scenario)
+{
+    FOR_PARTS (workload, scenario->workloads)
+        g_hash_table_add(parts, g_strconcat("workload.", workload->name, NULL));
+    for (guint i = 0; i < scenario->groups->len; i++)
+        g_hash_table_add(parts, g_strconcat("group.", ((const Group *)scenario->groups->pdata[i])->name, NULL));
+    for (uint32_t i = 0; i < scenario->network.class_count; i++)
+        g_hash_table_add(parts, g_strconcat("class.", scenario->network.class_list[i].name, NULL));
+    for (uint32_t i = 0; i < scenario->network.link_count; i++)
+        if (!file_link_of(&scenario->network, &scenario->network.links[i])->is_implied)
+            g_hash_table_add(parts, g_strconcat("link.", scenario->network.links[i].name, NULL));
+    g_hash_table_add(parts, g_strconcat("protocol.", scenario->protocol.variant->name, NULL));
+}
+
+/* Returns the error for a metric of a part that no scenario has; else NULL.  Free it. */
+static char *unknown_part_error(const Plan *plan, const char *metric)
+{
+    static const char *const kinds[] = { "workload", "group", "class", "link", "protocol", NULL };
+    const char *open = strchr(metric, '[');
+    g_autofree char *part = open ? g_strndup(open + 1, strcspn(open + 1, "]")) : NULL;
+    g_auto(GStrv) words = part && strchr(part, '.') ? g_strsplit(part, ".", 2) : NULL;
+    if (!words || !g_strv_contains(kinds, words[0]) || metric_of_communication(metric))
+        return NULL;
+
+    g_autoptr(GHashTable) parts = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
+    for (Scenario **scenario = plan->scenarios; *scenario; scenario++)
+        add_parts(parts, *scenario);
+    if (g_hash_table_contains(parts, part))
+        return NULL;
+
+    g_autofree const char **known = (const char **)g_hash_table_get_keys_as_array(parts, NULL);
+    qsort(known, g_hash_table_size(parts), sizeof *known, compare_strings);
+    g_autofree char *hint = suggest(part, known);
+    return g_strdup_printf("unknown %s '%s' in '%s'%s", words[0], words[1], metric, hint);
+}
+
+/* A plug-in can have its own metric of that name. */
+static bool is_late_ratio(const char *name)
+{
+    g_autofree char *plain = g_strndup(name, strcspn(name, "["));
+    return g_str_equal(plain, "late_ratio") && find_of(&metric_delivery, plain);
+}
+
 static void check_entry(const Plan *plan, const Section *section, const Entry *entry, const Measured *measured,
                         Faults *faults)
 {
@@ -93,6 +143,13 @@ static void check_entry(const Plan *plan, const Section *section, const Entry *e
         g_autofree char *hint = set ? node_set_hint(plan->scenarios[0]->sets, set) : NULL;
         if (set)
             faults_add(faults, entry->line, section->title, entry->key, "unknown set of nodes '%s'%s", set, hint);
+
+        g_autofree char *of_part = unknown_part_error(plan, *name);
+        if (of_part)
+            faults_add(faults, entry->line, section->title, entry->key, "%s", of_part);
+        if (!measured->late && is_late_ratio(*name))
+            faults_add(faults, entry->line, section->title, entry->key, "no run measures '%s'; it needs %s", *name,
+                       metric_text(metric_find("late_ratio"), METRIC_NEEDS));
 
         const char *key = key_missing(measured, *name);
         if (key) {
@@ -123,6 +180,7 @@ void recorded_check_named(const Plan *plan, Faults *faults)
     for (Scenario **scenario = plan->scenarios; *scenario; scenario++) {
         measured.guarantees |= (*scenario)->record.guarantees;
         measured.shape |= (*scenario)->record.shape;
+        measured.late |= (*scenario)->settings.deadline >= 0 && (*scenario)->settings.run_on != RUN_ON_SOCKETS;
         measured.repeats |= scenario_protocol(*scenario)->repeats;
     }
 
