@@ -37,9 +37,16 @@ equal(measure(HEDGE, "rpc r: service-time = 2 s\nfailure f: at = 40 s; until = 4
 equal(measure(BACKOFF, STREAM, metrics="rpc_ok"), 1, "they also outlast a refused connection")
 equal(measure(HEDGE, STREAM, "rpc-client c: max-attempts = 9000"), (0, 8999), "many hedges can fail at one instant")
 
-for name, lines in (("a refused connection", (NO_BACKOFF, STREAM)), ("hedges", (HEDGE, STREAM)),
+equal(measure(HEDGE, STREAM, metrics="rpc_ok"), 1, "endless hedges wait for their timer, until the server is back")
+
+for name, lines in (("a refused connection", (NO_BACKOFF, STREAM)),
                     ("no latency", (NO_BACKOFF, "process server: node = 0"))):
+    says(0, "repeated at once", f"check foresees it: {name}", "check", file(*lines))
     says(2, "no time passes", f"endless attempts at one instant are an error: {name}", "run", file(*lines), "-o", "out",
          "--fresh", "-j", 1, "--replications", 1)
+for key, lines in ("hedge-after", ()), ("attempt-timeout", (NO_BACKOFF,)), ("attempt-timeout", (HEDGE,)):
+    says(2, f"{key}: '1 ns' is too short", f"{key} has a limit", "check", file(*lines, f"rpc-client c: {key} = 1 ns"))
+    says(0, "gigabytes", "and a warning above it", "check", file(*lines, f"rpc-client c: {key} = 5 us"))
+says(0, "", "but not with few attempts", "check", file("rpc-client c: max-attempts = 5; hedge-after = 1 ns"))
 says(2, "unlimited", "another word is refused", "check", file("rpc-client c: max-attempts = forever"))
 end()

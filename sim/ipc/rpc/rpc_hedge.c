@@ -146,7 +146,12 @@ bool hedge_replace(RpcFuture *hedge)
     if (call->instant_attempts >= MAX_NESTED && call->attempted == ipc_now(ipc)) {
         hedge_end(hedge);
         ipc_cancel(ipc, &call->next_hedge);
-        call->next_hedge = ipc_after(ipc, call->channel->host, 0, replacement_due, call);
+
+        /* A series without end would stop the clock, so it waits once it has come round to the same server. */
+        const RpcPolicy *policy = &call->channel->policy;
+        bool waits =
+            policy->max_attempts > RPC_ENDLESS_ATTEMPTS && call->instant_attempts > g_slist_length(call->tried);
+        call->next_hedge = ipc_after(ipc, call->channel->host, waits ? policy->hedge_after : 0, replacement_due, call);
         return true;
     }
 
