@@ -7,6 +7,7 @@
 #include "report/judge/result_warnings.h"
 
 gboolean warnings_strict;
+bool warnings_runs_are_old;
 static guint found; /* number of warnings about results */
 
 bool warnings_of_plan(const Plan *plan, GError **error)
@@ -26,6 +27,9 @@ void warnings_print(const GPtrArray *notices)
     (void)fflush(stdout);
     for (guint i = 0; i < notices->len; i++) {
         const ResultNotice *notice = notices->pdata[i];
+        if (notice->is_for_new_runs && warnings_runs_are_old)
+            continue;
+
         g_autofree char *line = notice_line(notice);
         g_printerr("%s\n", line);
         found += notice->kind == NOTICE_WARNING;

@@ -5,6 +5,7 @@
 #include "scenario/plan.h"
 
 extern gboolean warnings_strict;
+extern bool warnings_runs_are_old; /* the command has found all its runs stored */
 
 #define STRICT_OPTION \
     { \

@@ -5,6 +5,7 @@ enum { MAX_PROBES = 127 }; /* Linux's limit for TCP_KEEPCNT */
 
 void tcp_keys_read(const char *keepalive, StreamTuning *tuning, const Keys *keys)
 {
+    tuning->on_idle = stream_idle_of(keys_given(keys, "idle"), tuning->restarts);
     if (!keepalive)
         return;
 

@@ -120,6 +120,7 @@ TCP_CONTRASTS(zmq_params)
 ROUTE_KEY(zmq_params)
 
 KEY_CONDITIONS(zmq_params,
+    { "idle", "congestion != none" },
     { "sndhwm", "type != PULL" },
     { "rcvhwm", "type != PUSH" },
     { "timeout", "type != PULL|SUB|XSUB|PUB|XPUB|ROUTER or nodrop = yes or mandatory = yes" },

@@ -19,7 +19,7 @@ typedef enum { CARRIER_NONE, CARRIER_STREAM, CARRIER_ZEROMQ, CARRIER_QUEUE, CARR
 
 typedef struct {
     CarrierKind kind;
-    CongestionControl congestion;       /* for all but rpc */
+    StreamTuning tuning;        /* for all but rpc, which sends datagrams */
     uint32_t hwm;               /* only for zeromq: maximum number of messages queued at each side; 0: no limit */
     SimTime deadline;           /* only for rpc: maximum time per call */
     /* For rpc: time after which a call without an answer is repeated.  For queue: delay before a failed channel is

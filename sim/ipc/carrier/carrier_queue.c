@@ -12,7 +12,7 @@ static void manage(CarrierEnd *end)
     g_autofree char *name = g_strdup_printf("carrier-%u", end->host);
     MqManagerSettings settings = mq_manager_defaults;
     settings.client_port = CARRIER_PORT;
-    settings.congestion = end->carrier->settings.congestion;
+    settings.tuning = end->carrier->settings.tuning;
     end->own = mq_manager_new(end->carrier->ipc, end->host, name, &settings);
     (void)mq_define_local(end->own, "in", &(MqQueueSettings){ .max_depth = 0 });
 }

@@ -26,7 +26,7 @@ static bool incoming(void *user, Connection *connection)
 
 static StreamOptions options_of(const CarrierEnd *end)
 {
-    return stream_tuned(&(StreamTuning){ .congestion = (int)end->carrier->settings.congestion }, false);
+    return stream_tuned(&end->carrier->settings.tuning, false);
 }
 
 static void serve(Process *self, void *argument)

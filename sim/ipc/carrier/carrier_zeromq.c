@@ -7,7 +7,7 @@ static ZeromqSocket *open_socket(const CarrierEnd *end, ZeromqType type, NodeId 
 {
     ZeromqOptions options = zeromq_defaults;
     options.sndhwm = options.rcvhwm = end->carrier->settings.hwm;
-    options.tuning.congestion = (int)end->carrier->settings.congestion;
+    options.tuning = end->carrier->settings.tuning;
     g_autofree char *endpoint = g_strdup_printf("tcp://n%u:%d", at, CARRIER_PORT);
     ZeromqSocket *socket = zeromq_open(end->process, type, type == ZEROMQ_PULL ? "carrier-pull" : "carrier-push",
                                        &options);

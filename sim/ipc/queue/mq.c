@@ -108,7 +108,7 @@ MqManager *mq_manager_new(Ipc *ipc, NodeId host, const char *name, const MqManag
     *manager = (MqManager){ .ipc = ipc, .all = queues_of(ipc), .name = g_intern_string(name),
                             .dead_letters = g_intern_string(settings->dead_letter_queue),
                             .default_xmitq = g_intern_string(settings->default_xmitq),
-                            .store_latency = settings->store_latency, .congestion = settings->congestion };
+                            .store_latency = settings->store_latency, .tuning = settings->tuning };
     Address at = { host, settings->client_port ? settings->client_port : MQ_PORT };
     while (queue_store_at(ipc, at)) at.port += 2;
     manager->address = (Address){ host, settings->channel_port ? settings->channel_port : at.port + 1 };

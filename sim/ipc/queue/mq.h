@@ -35,7 +35,7 @@ typedef struct {
     int keeps_all;              /* 1: nonpersistent messages survive a normal stop, as with NPMCLASS(HIGH) */
     int overlay;                /* 1: send client packets over overlay links */
     SimTime heartbeat;          /* heartbeat interval of client connections; 0: none */
-    CongestionControl congestion;       /* of the messages that its channels send */
+    StreamTuning tuning;                /* of the connections over which its channels send */
     SimTime store_latency;      /* time to write a persistent message to disk; delays only applications */
     uint32_t client_port, channel_port;     /* 0: the first pair from MQ_PORT on that no manager has */
 } MqManagerSettings;

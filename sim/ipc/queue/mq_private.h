@@ -23,7 +23,7 @@ struct MqManager {
     QueueStore *store;
     const char *name, *dead_letters, *default_xmitq;    /* interned */
     SimTime store_latency;
-    CongestionControl congestion;
+    StreamTuning tuning;
     Address address;                            /* listening address for channels */
     Listener *listener;
     GHashTable *definitions;                    /* name → Definition *, owned */

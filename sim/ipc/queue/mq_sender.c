@@ -248,8 +248,7 @@ void sender_attempt(MqChannel *channel)
         .connected = connected, .failed = failed, .received = received, .ended = ended, .drained = drained,
         .label = queue_pdu_label,
     };
-    StreamOptions options = stream_tuned(NULL, channel->settings.overlay);
-    options.congestion = channel->manager->congestion;
+    StreamOptions options = stream_tuned(&channel->manager->tuning, channel->settings.overlay);
     ipc_cancel(channel->manager->ipc, &channel->retry_timer);
     channel->counts.attempts++;
     channel_state(channel, MQ_STARTING);

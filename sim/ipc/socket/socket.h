@@ -51,6 +51,7 @@ typedef enum {
     SOCKET_TIME_WAIT,                       /* time for which a port stays reserved after close(); default: 0 */
     SOCKET_OVERLAY,                         /* send packets over overlay links */
     SOCKET_CONGESTION,                      /* a value of type CongestionControl; default: none */
+    SOCKET_ON_IDLE,                         /* a value of type StreamIdle */
     SOCKET_ERROR,                           /* read-only; returns the pending error and clears it */
     SOCKET_OPTIONS
 } SocketOption;

@@ -70,6 +70,7 @@ static StreamOptions stream_options(const Socket *socket)
         .keepalive_idle = o[SOCKET_KEEPALIVE] ? o[SOCKET_KEEPIDLE] : 0, .keepalive_interval = o[SOCKET_KEEPINTVL],
         .keepalive_probes = (uint32_t)o[SOCKET_KEEPCNT], .port = socket->bound ? socket->here.port : 0,
         .overlay = o[SOCKET_OVERLAY] != 0, .congestion = (CongestionControl)o[SOCKET_CONGESTION], .is_raw = true,
+        .on_idle = (StreamIdle)o[SOCKET_ON_IDLE],
     };
 }
 

@@ -87,6 +87,7 @@ StreamOptions stream_tuned(const StreamTuning *tuning, bool overlay)
     if (!tuning) return options;
 
     options.congestion = (CongestionControl)tuning->congestion;
+    options.on_idle = tuning->on_idle;
     options.user_timeout = MAX(tuning->user_timeout, 0);
     if (!tuning->idle) return options;
     options.keepalive_idle = tuning->idle;

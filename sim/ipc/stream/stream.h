@@ -11,9 +11,9 @@
  * the port has no listener, or if the packet belongs to a connection from before a crash.
  *
  * A lost record is retransmitted after three later records have arrived (fast retransmit), or when the
- * retransmission timeout expires.  This timeout is at least 200 ms, and doubles after each retransmission up to
- * 120 s.  After a timeout, no new data is sent until the peer acknowledges some.  Without congestion control, only the
- * buffers of the two ends limit the data in flight.
+ * retransmission timeout expires.  This timeout is the round trip plus at least 200 ms, and doubles after each
+ * retransmission up to 120 s.  After a timeout, no new data is sent until the peer acknowledges some.  Without
+ * congestion control, only the buffers of the two ends limit the data in flight.
  *
  * To save events, most acknowledgements are not simulated as packets.  Without losses, data counts as acknowledged
  * one round trip and 40 ms after it was sent.  With congestion control, records are divided into packets of at most
@@ -60,6 +60,16 @@ typedef struct {
 
 typedef enum { CONGESTION_NONE, CONGESTION_RENO, CONGESTION_CUBIC } CongestionControl;
 
+/* What an idle time does to the congestion window.  The default keeps it, and counts for stream_idle_gain(). */
+typedef enum { STREAM_IDLE_DEFAULT, STREAM_IDLE_KEEP, STREAM_IDLE_RESTART } StreamIdle;
+
+static inline StreamIdle stream_idle_of(bool is_chosen, bool restarts)
+{
+    if (restarts)
+        return STREAM_IDLE_RESTART;
+    return is_chosen ? STREAM_IDLE_KEEP : STREAM_IDLE_DEFAULT;
+}
+
 typedef struct {
     uint64_t sndbuf, rcvbuf;        /* buffer sizes in bytes, or STREAM_AUTO; 0: the default of Linux (208 KiB) */
     uint32_t syn_retries;           /* maximum retransmissions of a SYN; stream_defaults has 6 (127 s in total) */
@@ -74,6 +84,7 @@ typedef struct {
     uint32_t port;                  /* port of the connecting end; 0: any free port */
     int overlay;                    /* 1: send packets over overlay links */
     CongestionControl congestion;
+    StreamIdle on_idle;
     bool is_raw;                    /* the records are plain bytes; a peer that expects a protocol resets on them */
 } StreamOptions;
 
@@ -86,6 +97,8 @@ extern const StreamOptions stream_defaults;
 /* The options that libraries on top of connections pass on from their users.  All zero: the defaults. */
 typedef struct {
     int congestion;                 /* a value of CongestionControl */
+    StreamIdle on_idle;
+    int restarts;                   /* the key from which tcp_keys_read() sets `on_idle` */
     SimTime user_timeout;           /* 0 or less: none */
     SimTime idle, interval;         /* of keepalive; `idle` is 0 without keepalive */
     uint32_t probes;
@@ -171,6 +184,9 @@ void stream_release_abandoned(Ipc *ipc);
 /* Runs call(content, data) for undelivered records, so that a library can count them at the end of the run.  Selects
  * the records for which the same function `release` was passed to connection_send(). */
 void stream_each(Ipc *ipc, void (*release)(void *content), void (*call)(void *content, void *data), void *data);
+
+/* Returns the most time that a transfer has saved because its idle connection kept the window by default. */
+SimTime stream_idle_gain(Ipc *ipc);
 
 /* True if this packet in flight belongs to a connection whose ends exchange their packets directly. */
 bool stream_is_direct(Ipc *ipc, uint32_t packet_number);

@@ -2,12 +2,15 @@
 /* Congestion control: Reno (RFC 5681, with fast recovery as in RFC 6582) and CUBIC (RFC 9438).
  *
  * Both start with a window of ten packets (RFC 6928) and count acknowledged bytes (RFC 3465).  If
- * several packets of one window are lost, the window is reduced only once. */
+ * several packets of one window are lost, the window is reduced only once.  An idle connection can return to slow
+ * start (RFC 2861). */
 #include <math.h>
 
 #include "ipc/stream/stream_private.h"
 
 #define SEGMENT ((double)STREAM_SEGMENT)
+#define FIRST_WINDOW (10 * SEGMENT)
+#define IDLE_THRESHOLD 0.75             /* share of the window that an idle connection keeps as its threshold */
 #define CUBIC_C 0.4                     /* constant C of RFC 9438, in segments / s^3 */
 #define CUBIC_BETA 0.7
 
@@ -17,6 +20,7 @@ struct Congestion {
     double inflation;                   /* bytes added to the window during fast recovery */
     uint64_t recover;                   /* recovery ends when all data before this byte is acknowledged */
     bool recovers;
+    double rested;                      /* what idle times would have left of a kept window, bytes; 0: all of it */
     double most;                        /* CUBIC: W_max, the window at which the curve is flat, bytes */
     double start;                       /* CUBIC: window when congestion avoidance began, bytes; 0: it has not begun */
     double reno;                        /* CUBIC: window that Reno would have, bytes */
@@ -27,7 +31,7 @@ struct Congestion {
 Congestion *congestion_new(void)
 {
     Congestion *state = g_new0(Congestion, 1);
-    *state = (Congestion){ .window = 10 * SEGMENT, .threshold = INFINITY };
+    *state = (Congestion){ .window = FIRST_WINDOW, .threshold = INFINITY };
     return state;
 }
 
@@ -66,15 +70,50 @@ static void cubic_avoid_congestion(Connection *end, double acked, SimTime elapse
 static void window_grow(Connection *end, double acked, SimTime elapsed)
 {
     Congestion *state = end->congestion;
-    bool is_slow_start = state->window < state->threshold;
-
-    if (end->options.congestion != CONGESTION_CUBIC)
-        state->window += is_slow_start ? acked : acked * SEGMENT / state->window;
-    else if (is_slow_start) /* after a timeout, one acknowledgement can cover the whole former window */
+    if (state->window < state->threshold) /* after a timeout, one acknowledgement can cover the whole former window */
         state->window = MIN(state->window + acked, state->threshold);
-    else
+    else if (end->options.congestion == CONGESTION_CUBIC)
         cubic_avoid_congestion(end, acked, elapsed);
+    else
+        state->window += acked * SEGMENT / state->window;
 }
+
+/* ---- idle connections ---- */
+
+/* Linux halves the window once for each timeout that the connection was idle. */
+void congestion_resume(Connection *end, SimTime idle)
+{
+    Congestion *state = end->congestion;
+    if (!state || state->window <= FIRST_WINDOW || idle <= retry_rto(end))
+        return;
+
+    SimTime timeouts = idle / retry_rto(end);
+    double share = exp2(-(double)timeouts);
+    if (end->options.on_idle == STREAM_IDLE_DEFAULT)
+        state->rested = MAX((state->rested > 0 ? state->rested : state->window) * share, FIRST_WINDOW);
+    if (end->options.on_idle != STREAM_IDLE_RESTART)
+        return;
+
+    state->threshold = MAX(state->threshold, IDLE_THRESHOLD * state->window);
+    state->window = MAX(state->window * share, FIRST_WINDOW);
+    state->start = 0;
+}
+
+/* Counts the round trips that slow start would have added to the first large flight after an idle time. */
+static void idle_gain_note(Connection *end, double flying)
+{
+    Streams *all = end->all;
+    double flights = ceil(log2(flying / end->congestion->rested + 1));
+    end->congestion->rested = 0;
+    all->idle_gain = MAX(all->idle_gain, (SimTime)(flights - 1) * end->srtt);
+}
+
+SimTime stream_idle_gain(Ipc *ipc)
+{
+    return ((const Streams *)ipc_library(ipc, &stream_library))->idle_gain;
+}
+
+/* ---- acknowledgements and losses ---- */
 
 void congestion_acknowledged(Connection *end, uint64_t bytes)
 {
@@ -91,6 +130,7 @@ void congestion_acknowledged(Connection *end, uint64_t bytes)
     state->recovers = false;
     state->inflation = 0;
     double flying = acked + (double)(end->sequence - end->una);
+    if (state->rested > 0 && flying > FIRST_WINDOW) idle_gain_note(end, flying);
     if (flying + 2 * SEGMENT < state->window) return;           /* the window grows only while it is nearly full */
     window_grow(end, acked, elapsed);
 }

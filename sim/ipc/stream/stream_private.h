@@ -129,6 +129,7 @@ struct Streams {
     STAILQ_HEAD(, Connection) unused;       /* unused connections; the one that ended first is reused first */
     Slots segments;
     StreamHost *hosts;
+    SimTime idle_gain;          /* see stream_idle_gain() */
 };
 
 extern const Library stream_library;
@@ -177,9 +178,11 @@ uint64_t congestion_edge(const Connection *end);        /* first byte after the 
 void congestion_acknowledged(Connection *end, uint64_t bytes);          /* call after `bytes` bytes were acknowledged */
 void congestion_duplicates(Connection *end, unsigned segments);         /* call after duplicate acknowledgements */
 void congestion_timeout(Connection *end);
+void congestion_resume(Connection *end, SimTime idle);  /* call before the first segment after an idle time */
 bool congestion_retransmits(const Connection *end, bool hole);          /* true if lost segments may be resent now */
 
 /* stream_retry.c */
+SimTime retry_rto(const Connection *end);               /* the retransmission timeout without backoff */
 void retry_measure(Connection *end, SimTime round_trip);
 void retry_reset(Connection *end);                      /* resets the retry count and the exponential backoff */
 void retry_schedule(Connection *end);                   /* sets the timer to the next retransmission or timeout */

@@ -7,11 +7,11 @@ static const SimTime RTO_MIN = 200 * SIM_MS, RTO_MAX = 120 * SIM_S;
 
 static void retry_timer(void *subject);
 
-/* Returns the retransmission timeout without backoff. */
-static SimTime retry_rto(const Connection *end)
+/* As on Linux, the minimum applies to the margin above the round trip. */
+SimTime retry_rto(const Connection *end)
 {
     if (end->srtt < 0) return end->options.rto;
-    return CLAMP(end->srtt + 4 * end->rttvar, RTO_MIN, RTO_MAX);
+    return MIN(end->srtt + MAX(4 * end->rttvar, RTO_MIN), RTO_MAX);
 }
 
 void retry_reset(Connection *end)

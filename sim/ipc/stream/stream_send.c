@@ -77,6 +77,7 @@ static void send_next(Connection *end)
     if (end->una == end->sequence) {
         end->base = end->progress = now;
         if (!end->suspect) retry_reset(end);
+        congestion_resume(end, now - end->last_sent);
     }
     end->last_sent = now;
     segment->seq = end->sequence;

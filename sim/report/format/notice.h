@@ -2,6 +2,7 @@
 /* Warnings, notes and footnotes about results. */
 #pragma once
 #include <glib.h>
+#include <stdbool.h>
 
 typedef enum {
     NOTICE_WARNING, /* an error with --strict */
@@ -11,7 +12,8 @@ typedef enum {
 
 typedef struct {
     NoticeKind kind;
-    const char *mark; /* the symbol that a footnote explains, or "" */
+    const char *mark;     /* the symbol that a footnote explains, or "" */
+    bool is_for_new_runs; /* a command that makes no runs does not print it */
     char *text;
     char *advice;       /* what the author of the scenario can do about it, or NULL; exported tables leave it out */
     char *prose;        /* what a report prints instead of the text, or NULL */

@@ -15,7 +15,7 @@ static const struct {
     const char *topic, *section, *keys;
 } advised[] = {
     { REMARK_NOTE "over-congestion", "protocol", "over-congestion" },
-    { REMARK_NOTE "over-idle", "protocol", "over-idle" },
+    { REMARK_IDLE, "protocol", "over-idle" },
     { REMARK_NOTE "suspicions", "protocol", "timeout suspect-busy" },
     { REMARK_LATE_REPAIR, "protocol", "heartbeat" },
     { REMARK_NOTE REMARK_STORE "buffer", "protocol", "buffer" },

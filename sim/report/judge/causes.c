@@ -433,6 +433,7 @@ static void add_stored_notice(GPtrArray *notices, const Samples *samples, const 
     add_notice(notices, cause, scope->str, origin, advice_setting);
 
     ResultNotice *notice = notices->pdata[notices->len - 1];
+    notice->is_for_new_runs = g_str_has_prefix(cause->quoted.topic, REMARK_IDLE);
     g_autofree char *remark = notice->text;
     g_autofree char *places =
         advised_keys_text(samples, cause->advice.text ? cause->advice.topic : cause->quoted.topic, cause->runs);

@@ -28,6 +28,10 @@ static inline bool result_has_remark(const RunResult *result, const char *topic)
 /* The topic of the note that loss has stalled a connection, which is no question of load. */
 #define REMARK_STALLED REMARK_NOTE "stalled"
 
+/* The topics of the notes that idle connections of the protocol, or of a communication model, kept their windows. */
+#define REMARK_IDLE REMARK_NOTE "over-idle"
+#define REMARK_IDLE_MODEL REMARK_IDLE " of a model"
+
 /* The topics of the remarks that the run ended while publications were under way. */
 #define REMARK_END "end"
 #define REMARK_END_OVERLOADED "end of an overload"

@@ -99,8 +99,9 @@ void protocol_carrier_prepare(World *world)
 {
     const ProtocolSettings *settings = &world->scenario->protocol_settings;
     if (!protocol_has_carrier(world->scenario)) return;
-    CarrierSettings carrier = { .kind = (CarrierKind)settings->over,
-                                .congestion = (CongestionControl)settings->congestion, .hwm = settings->hwm,
+    StreamTuning tuning = { .congestion = settings->congestion,
+                            .on_idle = stream_idle_of(settings->idle_written, settings->idle == IDLE_RESTART) };
+    CarrierSettings carrier = { .kind = (CarrierKind)settings->over, .tuning = tuning, .hwm = settings->hwm,
                                 .deadline = settings->deadline, .retry = settings->retry,
                                 .persistent = settings->persistent };
     CarrierUser user = { world, delivered, lost };

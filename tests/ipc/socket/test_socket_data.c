@@ -278,7 +278,7 @@ static void sock_19_default(void)
 {
     Bench *b = bench_new(MS);
     lab_at(b->lab, 10 * S, link_down, NULL);
-    bench_judge(b, sends_at_12, sleeps, 5000 * S, "sent=1@12000 ETIMEDOUT@936600 send=EPIPE@936600 end@936600 ");
+    bench_judge(b, sends_at_12, sleeps, 5000 * S, "sent=1@12000 ETIMEDOUT@938646 send=EPIPE@938646 end@938646 ");
 }
 
 static void waits_for_the_silent(Process *self, void *argument)
@@ -329,7 +329,7 @@ static void sock_19_answered(void)
 {
     Bench *b = bench_new(MS);
     lab_at(b->lab, 10 * S, link_down, NULL);
-    bench_judge(b, asks_again, answers_once, 50000 * S, "y@4 ETIMEDOUT@936600 ");
+    bench_judge(b, asks_again, answers_once, 50000 * S, "y@4 ETIMEDOUT@938646 ");
 }
 
 static void sends_after_the_reboot(Process *self, void *argument)

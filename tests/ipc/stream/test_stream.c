@@ -293,8 +293,8 @@ static void a_lost_record_is_retransmitted_after_the_timeout(void)
     lab_drop_next(pair->lab, CLIENT, SERVER, 2);
     say(pair, CLIENT, "x");
     lab_run(pair->lab, 10 * S);
-    g_assert_cmpint(lab_when(pair->lab, "stream.retransmit", 0), ==, 1200 * MS);
-    g_assert_cmpint(lab_when(pair->lab, "stream.retransmit", 1), ==, 1600 * MS);
+    g_assert_cmpint(lab_when(pair->lab, "stream.retransmit", 0), ==, 1220 * MS); /* the round trip and 200 ms */
+    g_assert_cmpint(lab_when(pair->lab, "stream.retransmit", 1), ==, 1660 * MS);
     g_assert_cmpuint(lab_count(pair->lab, "stream.retransmit", NULL, NULL), ==, 2);
     g_assert_cmpstr(pair->side[SERVER].bytes->str, ==, "x");
     pair_free(pair);
@@ -322,7 +322,7 @@ static void a_lost_acknowledgement_is_requested_again(void)
     lab_run(pair->lab, 1100 * MS);
     g_assert_cmpuint(connection_unsent(pair->side[CLIENT].connection), ==, 200000);
     lab_run(pair->lab, 10 * S);
-    g_assert_cmpint(lab_when(pair->lab, "stream.probe", 0), ==, 1200 * MS);
+    g_assert_cmpint(lab_when(pair->lab, "stream.probe", 0), ==, 1220 * MS);
     g_assert_cmpuint(connection_unsent(pair->side[CLIENT].connection), ==, 0);
     g_assert_cmpuint(pair->side[SERVER].records, ==, 1);
     pair_free(pair);
@@ -372,9 +372,9 @@ static void a_lost_window_update_is_recovered_by_a_probe(void)
     connection_pause(pair->side[SERVER].connection, false);
     lab_run(pair->lab, 10 * S);
     g_assert_cmpstr(pair->side[SERVER].bytes->str, ==, "abcdef");
-    g_assert_cmpint(lab_when(pair->lab, "stream.probe", 0), ==, 250 * MS);
-    g_assert_cmpint(lab_when(pair->lab, "stream.probe", 1), ==, 650 * MS);
-    g_assert_cmpint(lab_when(pair->lab, "stream.probe", 2), ==, 1450 * MS);
+    g_assert_cmpint(lab_when(pair->lab, "stream.probe", 0), ==, 270 * MS);
+    g_assert_cmpint(lab_when(pair->lab, "stream.probe", 1), ==, 710 * MS);
+    g_assert_cmpint(lab_when(pair->lab, "stream.probe", 2), ==, 1590 * MS);
     g_assert_cmpuint(lab_count(pair->lab, "stream.probe", NULL, NULL), ==, 3);
     pair_free(pair);
 }
@@ -510,8 +510,8 @@ static void a_connection_fails_after_15_retransmissions(void)
     lab_run(pair->lab, 2 * S);
     say(pair, CLIENT, "x");
     lab_run(pair->lab, 2000 * S);
-    /* 0.2 s doubling to 102.4 s, then six times 120 s: 924.6 s, as in Linux */
-    g_assert_cmpstr(pair->side[CLIENT].log->str, ==, "ETIMEDOUT@926600 ");
+    /* 0.22 s doubling to 112.64 s, then six times 120 s: 945.06 s.  Linux's 924.6 s are for a round trip of 0 */
+    g_assert_cmpstr(pair->side[CLIENT].log->str, ==, "ETIMEDOUT@947060 ");
     g_assert_cmpuint(lab_count(pair->lab, "stream.retransmit", NULL, NULL), ==, 15);
     pair_free(pair);
 }

@@ -100,13 +100,13 @@ static void pair_run(Pair *pair, SimTime time)
     lab_run(pair->lab, pair->now);
 }
 
-static void pair_open(Pair *pair)
+static void pair_open(Pair *pair, CongestionControl congestion)
 {
     static const ConnectionUser passive;
     *pair = (Pair){ .lab = lab_new(2, ROUND_TRIP / 2) };
     StreamOptions options = stream_defaults;
     options.sndbuf = options.rcvbuf = 100000 * SEGMENT;
-    options.congestion = CONGESTION_CUBIC;
+    options.congestion = congestion;
 
     ListenerSettings settings = { .backlog = 1, .options = options, .incoming = incoming, .user = &pair->sink };
     listener_open(pair->lab->ipc, (Address){ SERVER, 80 }, &settings);
@@ -152,7 +152,7 @@ static void pair_time_out(Pair *pair)
 static void windows_after_timeout(SimTime pause, double *windows, int trips)
 {
     Pair pair;
-    pair_open(&pair);
+    pair_open(&pair, CONGESTION_CUBIC);
     pair_time_out(&pair);
     if (pause) {
         pair_fill(&pair, 2000);
@@ -198,10 +198,35 @@ static void cubic_does_not_count_idle_time(void)
         g_assert_cmpfloat(late[trip], ==, soon[trip]);
 }
 
+/* The window is 320 segments, so the loss sets the threshold to at most 160.  After the timeout, the acknowledgement of
+ * the repeated segment covers all 320. */
+static void reno_ends_slow_start_at_the_threshold(void)
+{
+    Pair pair;
+    pair_open(&pair, CONGESTION_RENO);
+    pair_fill(&pair, 10 + 20 + 40 + 80 + 160);
+    pair_run(&pair, 10 * ROUND_TRIP);
+
+    /* The first segment is lost, and so is its fast retransmission. */
+    pair.lab->links[CLIENT][SERVER].loss = 1;
+    pair_send(&pair, 1);
+    pair.lab->links[CLIENT][SERVER].loss = 0;
+    pair_fill(&pair, 319);
+    pair.lab->links[CLIENT][SERVER].loss = 1;
+    pair_run(&pair, 2 * ROUND_TRIP);
+    pair.lab->links[CLIENT][SERVER].loss = 0;
+    pair_run(&pair, 3 * S);
+
+    pair_fill(&pair, 1000);
+    g_assert_cmpfloat(pair_window(&pair), <=, 160);
+    lab_free(pair.lab);
+}
+
 int main(int argc, char **argv)
 {
     g_test_init(&argc, &argv, NULL);
     g_test_add_func("/stream/Reno follows the square-root law", reno_follows_the_square_root_law);
+    g_test_add_func("/stream/Reno ends slow start at the threshold", reno_ends_slow_start_at_the_threshold);
     g_test_add_func("/stream/CUBIC follows the table of its standard", cubic_follows_its_table);
     g_test_add_func("/stream/CUBIC starts a flat curve after a timeout", cubic_starts_a_flat_curve_after_a_timeout);
     g_test_add_func("/stream/CUBIC does not count idle time", cubic_does_not_count_idle_time);

@@ -88,7 +88,7 @@ def launch(clock, failure, given, start, stop=lambda process: None, **state):
 
 def until_reset(c, sent):
     """How long data for a crashed host waits for the reset from its successor."""
-    time, wait = sent, 200 * MS
+    time, wait = sent, 2 * c.latency + 200 * MS
     while time + c.latency < c.failure.until and time < c.end:
         time, wait = time + wait, 2 * wait
     return time + 2 * c.latency - sent
