@@ -66,7 +66,7 @@ const Protocol protocol_broker = {
                  "brokers tell each other their clients, and know the groups of these; cutting off a slow client, as "
                  "NATS does; a limit on unacknowledged publications; without `retain`, a source's buffer while it "
                  "reconnects; a limit on the attempts to reconnect",
-        .note = "the timers are those of a tuned NATS, whose clients by default ping every 2 min, and take a random "
+        .note = "the timers are those of a tuned NATS, whose clients by default ping every 2 min, take a random "
                 "server, and have no failback.  A broker drops a client "
                 "that is silent for `timeout`.  Heartbeats confirm publications, and requests follow the rules of "
                 "`tree` with recover = yes.  The section [broker] is not this protocol, but a broker of AMQP",
