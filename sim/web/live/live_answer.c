@@ -4,6 +4,7 @@
 
 #include "core/defaults.h"
 #include "web/live/live_private.h"
+#include "scenario/effect/effects.h"
 #include "scenario/effect/phrases.h"
 #include "scenario/look.h"
 #include "scenario/sets/tiers.h"
@@ -41,39 +42,12 @@ static void add_arrivals(JsonBuilder *json, const LiveWorld *world, const RunRes
     json_add(json, "]");
 }
 
-/* The value of a key in a section, or `fallback`. */
-static const char *value_of(const LiveWorld *world, const char *kind, const char *name, const char *key,
-                            const char *fallback)
-{
-    return written_value_or(ini_section(world->text, section_kind(kind), name), key, fallback);
-}
-
-/* The value of a key of [network], if all variants have the same. */
-static const char *network_value(const LiveWorld *world, const Plan *plan, const char *key, const char *fallback)
-{
-    g_autofree char *path = g_strconcat("network.", key, NULL);
-    const char *shared = value_of(world, "network", NULL, key, fallback);
-    const char *first = value_of(world, "variant", plan->variants[0], path, shared);
-    for (uint32_t v = 1; v < plan->variant_count; v++)
-        if (!g_str_equal(first, value_of(world, "variant", plan->variants[v], path, shared))) return "by variant";
-    return first;
-}
-
-/* Adds what the menus of the page show for a variant. */
-static void add_setting(JsonBuilder *json, const LiveWorld *world, const Plan *plan, guint variant)
-{
-    const Scenario *scenario = plan->scenarios[variant];
-    json_add(json, "setting: { overlay: %s, protocol: %s, latency: %s, loss: %s }", scenario->overlay.variant->name,
-             scenario->protocol.variant->name, network_value(world, plan, "latency", ""),
-             network_value(world, plan, "loss", "0 %"));
-}
-
 static void add_look(JsonBuilder *json, const LiveWorld *world, const char *variant)
 {
     uint32_t rgb;
-    bool own = look_color(value_of(world, "variant", variant, "color", ""), &rgb, NULL);
+    bool own = look_color(live_text_value(world, "variant", variant, "color", ""), &rgb, NULL);
     g_autofree char *color = own ? g_strdup_printf("#%06x", rgb) : g_strdup("");
-    json_add(json, "label: %s, color: %s", value_of(world, "variant", variant, "label", variant), color);
+    json_add(json, "label: %s, color: %s", live_text_value(world, "variant", variant, "label", variant), color);
 }
 
 static void add_words(GString *text, const char *words)
@@ -89,7 +63,7 @@ static bool tells_apart(const LiveWorld *world, const Plan *plan, guint variant,
     for (guint v = 0; v < plan->variant_count; v++) {
         const Scenario *other = plan->scenarios[v];
         bool is_alike = other->overlay.variant == own->overlay.variant && other->protocol.variant == own->protocol.variant;
-        if (is_alike && !g_str_equal(entry->value, value_of(world, "variant", plan->variants[v], entry->key, "")))
+        if (is_alike && !g_str_equal(entry->value, live_text_value(world, "variant", plan->variants[v], entry->key, "")))
             return true;
     }
     return false;
@@ -127,8 +101,10 @@ static void add_about(JsonBuilder *json, const LiveWorld *world, const Plan *pla
 static void add_roles(JsonBuilder *json, const Scenario *scenario, const RunResult *result)
 {
     const Protocol *protocol = scenario_protocol(scenario);
-    json_add(json, "hasBrokers: %b, repairs: %b, core: [", core_key(scenario->protocol.variant) != NULL,
-             protocol->detects && protocol->fixed_overlay);
+    bool has_same_tree = condition_holds(&(Subject){ .scenario = scenario },
+                                         "protocol.kind = tree and protocol.spanning != random");
+    json_add(json, "hasBrokers: %b, repairs: %b, hasSameTree: %b, core: [",
+             core_key(scenario->protocol.variant) != NULL, protocol->detects && protocol->fixed_overlay, has_same_tree);
     for (guint i = 0; i < result->memberships->len; i++) {
         const MembershipRow *row = &g_array_index(result->memberships, MembershipRow, i);
         const NodeSet *set = node_set_named(scenario->sets, row->nodes);
@@ -148,9 +124,9 @@ static void add_names(JsonBuilder *json, const RunResult *result)
 char *live_answer_world(const LiveWorld *world, const Plan *plan, const GPtrArray *results)
 {
     g_autofree char *notes = g_strconcat(world->left_out,
-        world->sets_over ? " The page sets over = datagram, so only the links of overlays such as HyParView resend "
+        world->added.over ? " The page sets over = datagram, so only the links of overlays such as HyParView resend "
                            "lost messages." : "",
-        world->sets_timeout ? " The page sets connection-timeout = " DEFAULT_TIMEOUT " on all overlays." : "", NULL);
+        world->added.timeout ? " The page sets connection-timeout = " DEFAULT_TIMEOUT " on all overlays." : "", NULL);
     JsonBuilder *json = json_builder_new();
     json_add(json, "{ say: %s, title: %s, without: %s, nodes: %d, source: %d", "world", world->title,
              g_strchug(notes), world->nodes, world->source);
@@ -168,7 +144,8 @@ char *live_answer_world(const LiveWorld *world, const Plan *plan, const GPtrArra
         add_arrivals(json, world, result);
         add_names(json, result);
         add_roles(json, plan->scenarios[i], result);
-        add_setting(json, world, plan, i);
+        live_menus_write(json, world, plan->variants[i], false);
+        live_menus_write(json, world, plan->variants[i], true);
         add_look(json, world, plan->variants[i]);
         add_about(json, world, plan, i, described);
         json_add(json, "}");
@@ -234,7 +211,7 @@ char *live_answer_dots(const LiveWorld *world, const Plan *plan, const GPtrArray
     for (guint i = 0; i < results->len; i++) {
         double reached = result_metric(results->pdata[i], "delivery_ratio");
         json_add(json, "{ reached: %f", isnan(reached) ? -1 : reached);
-        add_setting(json, world, plan, i);
+        live_menus_write(json, world, plan->variants[i], false);
         json_add(json, "}");
     }
     json_add(json, "]}");

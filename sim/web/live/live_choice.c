@@ -35,16 +35,57 @@ static bool is_ready(const char *section, const Variant *variant)
     return true;
 }
 
-bool live_choice_is_offered(const char *section, const char *key, const char *value)
+/* The value of a key of [network], if all variants have the same. */
+static const char *network_value(const LiveWorld *world, const Plan *plan, const char *key, const char *fallback)
 {
-    if (!section || !key || !value) return false;
-    if (strcmp(key, "kind") == 0 && (strcmp(section, "overlay") == 0 || strcmp(section, "protocol") == 0)) {
-        const Variant *kind = kind_named(section, value);
-        return kind && is_ready(section, kind);
+    g_autofree char *path = g_strconcat("network.", key, NULL);
+    const char *shared = live_text_value(world, "network", NULL, key, fallback);
+    const char *first = live_text_value(world, "variant", plan->variants[0], path, shared);
+    for (uint32_t v = 1; v < plan->variant_count; v++)
+        if (!g_str_equal(first, live_text_value(world, "variant", plan->variants[v], path, shared)))
+            return "by variant";
+    return first;
+}
+
+static void add_menu(LiveWorld *world, const char *variant, const char *section, const char *key, const char *value)
+{
+    LiveMenu menu = { g_intern_string(variant), section, key, g_intern_string(value), g_intern_string(value) };
+    g_array_append_val(world->menus, menu);
+}
+
+void live_menus_make(LiveWorld *world, const Plan *plan)
+{
+    for (uint32_t v = 0; v < plan->variant_count; v++) {
+        add_menu(world, plan->variants[v], "overlay", "kind", plan->scenarios[v]->overlay.variant->name);
+        add_menu(world, plan->variants[v], "protocol", "kind", plan->scenarios[v]->protocol.variant->name);
     }
-    if (strcmp(section, "network") != 0) return false;
-    return (strcmp(key, "loss") == 0 && g_strv_contains(losses, value)) ||
-           (strcmp(key, "latency") == 0 && g_strv_contains(latencies, value));
+    add_menu(world, NULL, "network", "latency", network_value(world, plan, "latency", "default"));
+    add_menu(world, NULL, "network", "loss", network_value(world, plan, "loss", "0 %"));
+}
+
+static bool offers(const LiveMenu *menu, const char *value)
+{
+    if (g_str_equal(value, menu->own)) return true;
+    if (!menu->variant) return g_strv_contains(g_str_equal(menu->key, "loss") ? losses : latencies, value);
+
+    const Variant *kind = kind_named(menu->section, value);
+    return kind && is_ready(menu->section, kind);
+}
+
+static bool concerns(const LiveMenu *menu, const char *variant)
+{
+    return !menu->variant || g_strcmp0(menu->variant, variant) == 0;
+}
+
+LiveMenu *live_menu_offering(const LiveWorld *world, const char *variant, const char *section, const char *key,
+                             const char *value)
+{
+    for (guint i = 0; value && i < world->menus->len; i++) {
+        LiveMenu *menu = &g_array_index(world->menus, LiveMenu, i);
+        if (concerns(menu, variant) && g_strcmp0(menu->section, section) == 0 && g_strcmp0(menu->key, key) == 0)
+            return offers(menu, value) ? menu : NULL;
+    }
+    return NULL;
 }
 
 static void add_usual_values(GPtrArray *texts, const char *section, const Variant *kind)
@@ -59,17 +100,51 @@ static void add_usual_values(GPtrArray *texts, const char *section, const Varian
     }
 }
 
-char **live_choice_overrides(const LiveWorld *world, const char *section, const char *key, const char *value)
+/* True if the variant has no overlay of its own, because its protocol assumes a complete one. */
+static bool lacks_overlay(const Ini *text, const char *variant)
 {
-    GPtrArray *texts = g_ptr_array_new();
-    g_ptr_array_add(texts, g_strdup_printf("%s.%s=%s", section, key, value));
-    const Variant *kind = strcmp(key, "kind") == 0 ? kind_named(section, value) : NULL;
-    if (kind)
-        add_usual_values(texts, section, kind);
-    if (strcmp(section, "overlay") == 0)        /* a file may have given the size */
+    return !ini_entry(text, "overlay", NULL, "kind") && !ini_entry(text, "variant", variant, "overlay.kind");
+}
+
+/* Returns a copy of `text` with the chosen value, and with the keys that a new kind needs. */
+static Ini *with_choice(const LiveWorld *world, const Ini *text, const LiveMenu *menu)
+{
+    g_autoptr(GPtrArray) texts = g_ptr_array_new_with_free_func(g_free);
+    g_ptr_array_add(texts, g_strdup_printf("%s.%s=%s", menu->section, menu->key, menu->chosen));
+    if (menu->variant)
+        add_usual_values(texts, menu->section, kind_named(menu->section, menu->chosen));
+
+    if (g_str_equal(menu->section, "overlay"))          /* a file may have given the size */
         g_ptr_array_add(texts, g_strdup_printf("overlay.nodes=%u", world->nodes));
+    else if (menu->variant && lacks_overlay(text, menu->variant))
+        g_ptr_array_add(texts, g_strdup("overlay.kind=complete"));
+
     g_ptr_array_add(texts, NULL);
-    return (char **)g_ptr_array_free(texts, FALSE);
+    return live_text_with(text, menu->variant, (char **)texts->pdata);
+}
+
+Ini *live_menus_apply(const LiveWorld *world)
+{
+    Ini *text = live_text_with(world->own_text, NULL, NULL);
+    for (guint i = 0; i < world->menus->len; i++) {
+        const LiveMenu *menu = &g_array_index(world->menus, LiveMenu, i);
+        if (menu->chosen == menu->own) continue;
+
+        g_autoptr(Ini) before = text;
+        text = with_choice(world, before, menu);
+    }
+    return text;
+}
+
+void live_menus_write(JsonBuilder *json, const LiveWorld *world, const char *variant, bool own)
+{
+    json_add(json, "%k {", own ? "own" : "setting");
+    for (guint i = 0; i < world->menus->len; i++) {
+        const LiveMenu *menu = &g_array_index(world->menus, LiveMenu, i);
+        if (concerns(menu, variant))
+            json_add(json, "%k %s", menu->variant ? menu->section : menu->key, own ? menu->own : menu->chosen);
+    }
+    json_add(json, "}");
 }
 
 static void write_kinds(JsonBuilder *json, const char *section)

@@ -12,7 +12,11 @@
 /* Times in ms, relative to the publication.  A change between two publications lies halfway between them. */
 #define LIVE_INTERVAL 2000.0                            /* from one publication to the next */
 #define LIVE_BEFORE (-LIVE_INTERVAL / 2)                /* a change that a viewer makes before the publication */
-#define LIVE_OLDEST (LIVE_BEFORE - 60 * LIVE_INTERVAL)  /* a failure gets no older, so that the runs stay short */
+
+/* These keep the runs short. */
+enum { LIVE_RECENT = 60 };                                      /* publications since a failure from which protocols learn */
+#define LIVE_QUIET (LIVE_BEFORE - LIVE_RECENT * LIVE_INTERVAL)  /* the last change gets no older */
+#define LIVE_OLDEST (LIVE_BEFORE - 300 * LIVE_INTERVAL)         /* earlier changes are forgotten */
 
 /* If a protocol learns, there are this many earlier publications, one in each interval of LIVE_PAUSE_S seconds. */
 enum { LIVE_EARLIER = 3, LIVE_PAUSE_S = 5 };
@@ -29,8 +33,22 @@ static inline double live_last_change(const LiveFailure *failure)
     return isinf(failure->until) ? failure->from : failure->until;
 }
 
+/* A menu of the page.  All its texts are interned. */
+typedef struct {
+    const char *variant;        /* NULL: it concerns all variants */
+    const char *section, *key;
+    const char *own, *chosen;   /* the scenario's value, and the present one */
+} LiveMenu;
+
+/* The keys that the page has added to the variants. */
+typedef struct {
+    bool over, timeout;
+} LiveAdded;
+
 struct LiveWorld {
     Ini *text;                 /* the scenario, without the sections and keys that the page sets itself */
+    Ini *own_text;              /* `text` before any menu was used */
+    GArray *menus;              /* array of LiveMenu */
     char *path, *title;
     bool is_built_in;
     char *left_out;             /* a sentence that names what `text` lacks; "" if nothing of the user's is missing */
@@ -41,7 +59,7 @@ struct LiveWorld {
     uint64_t seed;
     SimTime start;              /* time of the publication in the run, while all failures are new */
     bool learns;                /* a protocol may learn from earlier publications, so the run begins with some */
-    bool sets_over, sets_timeout;       /* the page has added `over` or `connection-timeout` to the variants */
+    LiveAdded added, own_added; /* to `text`, and to `own_text` */
     GArray *failures;           /* array of LiveFailure */
     NodeId source;
     NodeId *order;              /* all nodes in random order; "crash 20 %" takes the nodes from the beginning */
@@ -62,10 +80,19 @@ static inline unsigned long live_number(const LiveWorld *world, NodeId node)
 
 /* ---- what viewers can choose (live_choice.c) ---- */
 
-bool live_choice_is_offered(const char *section, const char *key, const char *value);
-/* Returns an offered value as texts for --set, with the keys that a new kind needs.  Free them with g_strfreev(). */
-char **live_choice_overrides(const LiveWorld *world, const char *section, const char *key, const char *value);
-void live_choices_write(JsonBuilder *json);     /* writes a JSON object with everything that viewers can choose */
+/* Sets world->menus to the values of the scenario. */
+void live_menus_make(LiveWorld *world, const Plan *plan);
+
+/* Returns NULL unless there is such a menu, and it offers this value.  Each argument may be NULL. */
+LiveMenu *live_menu_offering(const LiveWorld *world, const char *variant, const char *section, const char *key,
+                             const char *value);
+
+/* Returns a copy of world->own_text with the chosen values.  So earlier choices leave no trace. */
+Ini *live_menus_apply(const LiveWorld *world);
+
+/* Writes the JSON object `setting` with the chosen values of a variant, or `own` with those of the scenario. */
+void live_menus_write(JsonBuilder *json, const LiveWorld *world, const char *variant, bool own);
+void live_choices_write(JsonBuilder *json);     /* writes a JSON object with the other values of the menus */
 
 /* ---- groups (live_groups.c) ---- */
 
@@ -102,6 +129,10 @@ Ini *live_text_with(const Ini *text, const char *variant, char *const *overrides
 
 /* Replaces world->text by such a copy, with one override. */
 void live_text_set(LiveWorld *world, const char *variant, const char *format, ...) G_GNUC_PRINTF(3, 4);
+
+/* Returns the value of a key in a section of world->text, or `fallback`. */
+const char *live_text_value(const LiveWorld *world, const char *kind, const char *name, const char *key,
+                            const char *fallback);
 
 /* Removes the sections and keys that the live page does not use, such as [sweep], or that it sets itself.  Returns
  * sentences on what the page ignores, or "".  Free it. */

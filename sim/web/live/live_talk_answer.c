@@ -63,8 +63,10 @@ static void add_run(JsonBuilder *json, Samples *samples, const Scenario *scenari
         g_autofree char *title = g_strconcat("failure ", failure->name, NULL);
         g_autofree char *words = setup_failure_name(samples, variants, NULL, title);
         const char *target = settings_value(settings_shared(samples, variants), title, "target");
-        json_add(json, "{ name: %s, words: %s, target: %s }", failure->name, words ? words : title,
-                 target ? target : "");
+        bool has_end = condition_holds(&(Subject){ .scenario = scenario, .part = failure },
+                                       "recover-after is set or until is set");
+        json_add(json, "{ name: %s, words: %s, target: %s, hasEnd: %b }", failure->name, words ? words : title,
+                 target ? target : "", has_end);
     }
     json_add(json, "]");
     add_totals(json, samples, variant);

@@ -18,7 +18,7 @@
 #include "scenario/nodes/places.h"
 #include "workload/publish.h"
 
-enum { MOST_NODES = 5000, MOST_FAILURES = 20000, MOST_REPEATS = 100, MOST_CHART_BYTES = 32 << 20 };
+enum { MOST_NODES = 5000, MOST_FAILURES = 20000, MOST_CHART_BYTES = 32 << 20 };
 static const double MOST_MESSAGES = 5e6;                /* limit per run, so that a run takes only a few seconds */
 static const double LONGEST_TIME = 1e9;                 /* latest time that a viewer can choose, ms */
 
@@ -94,8 +94,8 @@ static bool require_key(LiveWorld *world, const char *section, const char *key, 
 /* The page cannot ask for these keys.  Its publication is small, so `datagram` changes no variant. */
 static void complete_transport(LiveWorld *world)
 {
-    world->sets_over |= require_key(world, "protocol", "over", "datagram");
-    world->sets_timeout |= require_key(world, "network", "connection-timeout", DEFAULT_TIMEOUT);
+    world->added.over |= require_key(world, "protocol", "over", "datagram");
+    world->added.timeout |= require_key(world, "network", "connection-timeout", DEFAULT_TIMEOUT);
 }
 
 /* Sets the time of the publication: after live overlays have formed, and after protocols have had time to learn. */
@@ -216,11 +216,13 @@ static void set_share(LiveWorld *world, double share, double at)
 /* Prepares the next publication.  It follows the last one and all changes so far, so the failures get older. */
 static void begin_again(LiveWorld *world)
 {
-    double latest = world->is_published ? 0 : LIVE_BEFORE;
+    double changed = LIVE_QUIET;
     for (guint i = 0; i < world->failures->len; i++)
-        latest = fmax(latest, live_last_change(&g_array_index(world->failures, LiveFailure, i)));
+        changed = fmax(changed, live_last_change(&g_array_index(world->failures, LiveFailure, i)));
 
-    double passed = LIVE_INTERVAL * ceil((latest - LIVE_BEFORE) / LIVE_INTERVAL);
+    double latest = fmax(changed, world->is_published ? 0 : LIVE_BEFORE);
+    double passed = LIVE_INTERVAL * fmin(ceil((latest - LIVE_BEFORE) / LIVE_INTERVAL),
+                                         floor((changed - LIVE_QUIET) / LIVE_INTERVAL));
     for (guint i = world->failures->len; i-- > 0;) {
         LiveFailure *failure = &g_array_index(world->failures, LiveFailure, i);
         failure->from = fmax(failure->from - passed, LIVE_OLDEST);
@@ -393,21 +395,15 @@ static bool do_dots(const Request *request)
     return add_dots(request, request->line);
 }
 
-/* Publishes several times, each time with different crashed nodes.  Each run adds one dot per variant to the figure. */
+/* One step of "Publish 50 times": publishes with newly drawn crashes, and adds one dot per variant to the chart. */
 static bool do_repeat(const Request *request)
 {
     LiveWorld *world = request->world;
-    guint times = (guint)number(request, "times", 1, MOST_REPEATS, 50);
-    double most = number(request, "share", 0, 0.95, 0.6);
-    for (guint i = 0; i < times; i++) {
-        double share = (double)nodes_of_share(world, times > 1 ? most * i / (times - 1) : most) / world->nodes;
-        g_autoptr(Plan) plan = plan_of(world, share, ++world->repeats, request->error);
-        g_autoptr(GPtrArray) results = plan ? run_all(plan, false, request->error) : NULL;
-        if (!results) return false;
-        g_autofree char *dots = live_answer_dots(world, plan, results, share);
-        if (!add_dots(request, dots)) return false;
-    }
-    return true;
+    double share = (double)nodes_of_share(world, number(request, "share", 0, 0.95, 0)) / world->nodes;
+    g_autoptr(Plan) plan = plan_of(world, share, ++world->repeats, request->error);
+    g_autoptr(GPtrArray) results = plan ? run_all(plan, false, request->error) : NULL;
+    g_autofree char *dots = results ? live_answer_dots(world, plan, results, share) : NULL;
+    return dots && add_dots(request, dots);
 }
 
 /* A late viewer computes the moment of the replay from the age of the message, us. */
@@ -451,13 +447,17 @@ static bool do_save(const Request *request)
 static bool do_set(const Request *request)
 {
     LiveWorld *world = request->world;
-    const char *section = text(request, "section"), *key = text(request, "key"), *value = text(request, "value");
-    if (!live_choice_is_offered(section, key, value))
+    const char *section = text(request, "section"), *value = text(request, "value");
+    LiveMenu *menu = live_menu_offering(world, text(request, "variant"), section, text(request, "key"), value);
+    if (!menu)
         return error_set(request->error, SIM_ERROR_UNKNOWN, "the live page does not offer this value; choose one "
                                                             "from its lists");
-    g_auto(GStrv) overrides = live_choice_overrides(world, section, key, value);
+    const char *before = menu->chosen;
+    menu->chosen = g_intern_string(value);
+
     LiveWorld changed = *world;
-    changed.text = live_text_with(world->text, strcmp(key, "kind") == 0 ? text(request, "variant") : NULL, overrides);
+    changed.text = live_menus_apply(world);
+    changed.added = world->own_added;
     complete_transport(&changed);
     g_autoptr(Plan) first = plan_of(&changed, NAN, world->seed, request->error);
     if (first) set_start(&changed, first);
@@ -465,6 +465,7 @@ static bool do_set(const Request *request)
 
     ini_free(plan ? world->text : changed.text);
     if (plan) *world = changed, begin_anew(world, !g_str_equal(section, "overlay"));
+    else menu->chosen = before;
     return plan && send_all(request);
 }
 
@@ -610,6 +611,11 @@ static bool prepare_publications(LiveWorld *world, const Plan *original, GError 
     g_autoptr(GPtrArray) results = grouped ? run_all(plan, true, NULL) : NULL;      /* the page shows an error later */
     if (results) live_groups_fix(world, plan, results);
     set_start(world, plan);
+
+    world->own_text = live_text_with(world->text, NULL, NULL);
+    world->own_added = world->added;
+    live_menus_make(world, plan);
+
     world->order = g_new(NodeId, world->nodes);
     for (uint32_t i = 0; i < world->nodes; i++) world->order[i] = i;
     Random random = random_stream(world->seed, "live/order", 0);
@@ -633,6 +639,7 @@ LiveWorld *live_world_open(const char *path, GError **error)
                           .has_models = has_models,
                           .seed = plan->seed,
                           .start = 2 * SIM_S,
+                          .menus = g_array_new(FALSE, FALSE, sizeof(LiveMenu)),
                           .dots = g_ptr_array_new_with_free_func(g_free),
                           .failures = g_array_new(FALSE, FALSE, sizeof(LiveFailure)) };
     if (names_numbers(scenario_names(plan->scenarios[0]))) world->numbers = g_new(uint64_t, world->nodes);
@@ -652,6 +659,8 @@ void live_world_free(LiveWorld *world)
 {
     if (!world) return;
     ini_free(world->text);
+    g_clear_pointer(&world->own_text, ini_free);
+    g_array_unref(world->menus);
     g_array_unref(world->failures);
     g_ptr_array_unref(world->dots);
     g_free(world->replay);

@@ -3,7 +3,8 @@
 const FIRST_MS = .001;
 const AXIS_ROOM = 1.1;          /* the replay goes on after the last delivery, so that the needle does not cover it */
 const socket = new WebSocket(`ws://${location.host}${location.pathname}live?${windowSecret()}`), send = (message) => socket.send(JSON.stringify(message));
-const live = { world: null, panels: [], failures: [], published: false, starts: false, recorded: "", lastDots: [], drives: false };
+const live = { world: null, panels: [], failures: [], published: false, starts: false, recorded: "", lastDots: [], repeated: -1,
+    drives: false };
 const slider = el($("#axis"), "input", { type: "range", min: 0, max: MOST, step: .01, value: 0, "aria-label": "share of the nodes crashed" });
 const labels = ticks(0, 1, 10).map((v) => [v, el($("#axis"), "span", {}, `${Math.round(v * 100)}\u00a0%`)]);
 const timeline = new Timeline($("#time"), $("#play"), { seconds: 8, go: moment, steered });
@@ -31,7 +32,7 @@ const said = {
         hover(-1), timeline.pause(), showPart("stage");
         live.world = message, live.published = false;
         $("#title").textContent = `Live: ${message.title}`, $("#without").textContent = message.without;
-        $("#pair").replaceChildren();
+        $("#pair").replaceChildren(), $("#repeated").hidden = true;
         document.body.classList.toggle("many", message.variants.length > 2);
         document.body.classList.toggle("four", message.variants.length === 4);
         live.panels = message.variants.map(makePanel);
@@ -61,7 +62,7 @@ const said = {
     dots: addDots,
     scenario(message) {
         if (!live.drives) return;
-        $("#ini").textContent = message.text;
+        $("#ini").textContent = message.text, $("#repeats").textContent = live.world ? "the last publication" : "these runs";
         $("#file").href = URL.createObjectURL(new Blob([message.text], { type: "text/plain" }));
         $("#dialog").showModal();
     },
@@ -82,7 +83,7 @@ const said = {
     problem(message) {
         complain(message.text);
         for (const list of document.querySelectorAll("select[data-chosen]")) list.value = list.dataset.chosen;
-        live.starts = false;
+        live.starts = false, repeatFrom(REPEATS);
     },
 };
 function showPart(id) { $("#stage").hidden = $("#buttons").hidden = id !== "stage", $("#talk").hidden = id !== "talk"; }
@@ -155,12 +156,12 @@ function isShownDown(node, other = -1) {
     return other < 0 ? down.has(node) : cuts.some((end, i) => i % 2 === 0 && end === node && cuts[i + 1] === other);
 }
 
-function select(box, name, values, chosen, change) {
+/* The scenario's `own` value stays in the menu. */
+function select(box, name, values, own, chosen, change) {
     const label = el(box, "label", {}, name), list = el(label, "select");
-    if (!values.includes(chosen)) el(list, "option", { value: "" }, chosen);
-    for (const value of values) el(list, "option", { value }, value);
-    list.value = list.dataset.chosen = values.includes(chosen) ? chosen : "";
-    list.addEventListener("change", () => { if (list.value) change(list.value); });
+    for (const value of values.includes(own) ? values : [own, ...values]) el(list, "option", { value }, value);
+    list.value = list.dataset.chosen = chosen;
+    list.addEventListener("change", () => change(list.value));
 }
 function makePanel(variant, i) {
     const { choices } = live.world, box = el($("#pair"), "div", { class: `overlay v${i % 12}` });
@@ -169,7 +170,8 @@ function makePanel(variant, i) {
     el(box, "p", { class: "soft about", title: variant.about }, variant.about);
     const kinds = el(box, "div", { class: "kinds" });
     for (const section of ["overlay", "protocol"])
-        select(kinds, "", choices[section], variant.setting[section], (value) => choose({ variant: variant.name, section, key: "kind", value }));
+        select(kinds, "", choices[section], variant.own[section], variant.setting[section],
+            (value) => choose({ variant: variant.name, section, key: "kind", value }));
     const counts = el(box, "ul", { class: "counts" }), results = el(box, "div", { class: "results" });
     const delay = el(results, "p", { class: "latency" }), cost = el(results, "p", { class: "cost" });
     const canvas = el(box, "div", { class: "canvas" });
@@ -181,10 +183,10 @@ function makePanel(variant, i) {
 }
 
 function fillNetwork() {
-    const { choices, variants: [{ setting }] } = live.world;
+    const { choices, variants: [{ own, setting }] } = live.world;
     $("#network").replaceChildren();
     for (const key of ["latency", "loss"])
-        select($("#network"), key, choices[key], setting[key], (value) => choose({ section: "network", key, value }));
+        select($("#network"), key, choices[key], own[key], setting[key], (value) => choose({ section: "network", key, value }));
 }
 
 /* Selects a node in all overlays, or a link in the overlay `from`, and says what a click does. */
@@ -322,13 +324,13 @@ slider.addEventListener("input", () => {
     waiting = setTimeout(() => send({ do: "share", share: +slider.value, at: now() }), 60);
 });
 $("#publish").addEventListener("click", () => moveOn({ do: "publish" }));
-$("#many").addEventListener("click", () => send({ do: "repeat", times: 50, share: MOST }));
+$("#many").addEventListener("click", () => repeatFrom(live.repeated < 0 ? 0 : REPEATS));
 $("#others").addEventListener("click", () => moveOn({ do: "others" }));
 $("#revive").addEventListener("click", () => send({ do: "repair", at: now() }));
 $("#save").addEventListener("click", () => send({ do: "save" }));
 $("#speed").addEventListener("change", () => { setSpeed(+$("#speed").value), steered(); });
 for (const button of document.querySelectorAll(".reset")) button.addEventListener("click", () => {
-    chosen.clear();
+    chosen.clear(), talk.targets = {}, repeatFrom(REPEATS);
     timeline.pause(), send({ do: "reset" });
 });
 document.addEventListener("keydown", (event) => {

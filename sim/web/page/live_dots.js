@@ -1,6 +1,6 @@
 /* The chart of the live page: one dot for each publication, and a line that joins their means. */
 "use strict";
-const MOST = .6, EARLIER_CURVES = 2, LABEL_WIDTH = 46;
+const MOST = .6, REPEATS = 50, EARLIER_CURVES = 2, LABEL_WIDTH = 46;
 
 /* Dots of different settings must not form one curve.  Returns those of this setting; its curve becomes the latest. */
 function dotsOf(panel, setting) {
@@ -32,6 +32,13 @@ function record() {
     live.recorded = values;
 }
 
+/* "Publish 50 times" asks for one publication after the other, so that the chart grows.  A step of REPEATS ends it. */
+function repeatFrom(step) {
+    live.repeated = step < REPEATS ? step : -1;
+    $("#many").textContent = step < REPEATS ? `Stop at ${step} of ${REPEATS}` : `Publish ${REPEATS} times`;
+    if (step < REPEATS) send({ do: "repeat", share: MOST * step / (REPEATS - 1) });
+}
+
 /* The dots of "Publish 50 times" lack `replaces`, and are never replaced. */
 function addDots({ share, variants, replaces }) {
     for (const { dots, dot } of replaces ? live.lastDots : []) dots.splice(dots.indexOf(dot), 1);
@@ -40,6 +47,8 @@ function addDots({ share, variants, replaces }) {
         reached < 0 ? [] : [{ dots: dotsOf(live.panels[i], setting), dot: [share, reached] }]);
     for (const { dots, dot } of added) dots.push(dot);
     if (replaces !== undefined) live.lastDots = added;
+    else $("#repeated").hidden = false;
+    if (replaces === undefined && live.repeated >= 0) repeatFrom(live.repeated + 1);
 
     cancelAnimationFrame(live.drawing), live.drawing = requestAnimationFrame(draw);      /* many may follow */
 }
@@ -72,11 +81,14 @@ function draw() {
     el(svg, "line", { x1: x(+slider.value), x2: x(+slider.value), y1: 28, y2: h, stroke: "var(--ink)", "stroke-width": 1.5 });
     const ends = curves.map((curve) => drawDots(svg, curve, x, y)).filter(Boolean);
     apart(ends, 18, y(0));
-    for (const end of ends)
+    for (const end of ends) {
+        el(svg, "path", { class: "leader", d: `M${end.from}H${w - names - 8}L${w - names + 5},${end.y}`, fill: "none",
+            stroke: "var(--faint)", "stroke-dasharray": "1 3" });
         shorten(el(svg, "text", { class: `v${end.i % 12}`, x: w - names + 8, y: end.y + 5, style: style(end) }, end.name), names - 8);
+    }
 }
 
-/* An earlier curve is pale. */
+/* An earlier curve is pale.  Returns the place for its name, and the last mean, `from` which a dotted line leads there. */
 function drawDots(svg, { i, name, dots, old }, x, y) {
     const g = el(svg, "g", { class: `curve v${i % 12}`, opacity: old ? .3 : 1 }), bins = new Map();
     for (const [a, b] of dots) {
@@ -87,5 +99,9 @@ function drawDots(svg, { i, name, dots, old }, x, y) {
     const mean = (bin, k) => bin.reduce((sum, dot) => sum + dot[k], 0) / bin.length;
     const means = [...bins.values()].map((bin) => [mean(bin, 0), mean(bin, 1)]).sort((a, b) => a[0] - b[0]);
     if (means.length > 1) el(g, "path", { d: `M${means.map(([a, b]) => `${x(a)},${y(b)}`).join("L")}`, fill: "none", stroke: "var(--c)", "stroke-width": 2.5, "stroke-dasharray": dash(i) });
-    return means.length ? { i, name, old, y: y(means.at(-1)[1]) } : null;
+    if (!means.length) return null;
+
+    const from = [x(means.at(-1)[0]), y(means.at(-1)[1])];
+    if (means.length === 1) el(g, "line", { x1: from[0] - 7, x2: from[0] + 7, y1: from[1], y2: from[1], stroke: "var(--c)", "stroke-width": 2.5 });
+    return { i, name, old, from, y: from[1] };
 }

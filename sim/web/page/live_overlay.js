@@ -15,11 +15,13 @@ class LiveOverlay extends Overlay {
         super(box, { nodes, source, links, names }, by, color);
 
         const longestHop = Math.max(...by.map((from, n) => from < 0 ? 0 : at[n] - at[from])) || Infinity;
-        Object.assign(this, { hasBrokers, repairs, longestHop, core: variant.core, offersLinks: true });
+        Object.assign(this, { hasBrokers, repairs, longestHop, core: variant.core, parents: variant.hasSameTree ? by : null,
+            offersLinks: true });
     }
-    /* Says how many nodes have got the publication over a new link so far; "" if none has. */
+    /* Says how many nodes have got the publication from a new parent or broker so far; "" if none has. */
     moves() {
-        const isNew = (n) => this.by[n] >= 0 && this.at[n] <= this.time && !this.near[n].includes(this.by[n]);
+        const isUsual = (n) => this.parents ? this.by[n] === this.parents[n] : this.near[n].includes(this.by[n]);
+        const isNew = (n) => this.by[n] >= 0 && this.at[n] <= this.time && !isUsual(n);
         const moved = this.repairs ? this.order.filter(isNew).length : 0;
         return moved ? `${group(moved)} moved to another ${this.hasBrokers ? "broker" : "parent"}` : "";
     }

@@ -1,6 +1,6 @@
 /* One run of calls and queues on the live page: its totals, its curves over time, and its sequence chart.
  *
- * run: { name, failures: [{ name, words, target }], senders: [{ name, item, counts }], counts: [[label, count], …],
+ * run: { name, failures: [{ name, words, target, hasEnd }], senders: [{ name, item, counts }], counts: [[label, count], …],
  *        events: [[failure, time, kind, node, other], …], series: [[name, time, value], …],
  *        processes: [[name, node, time, event], …], links: [[node, node], …] }.  Times are in ms. */
 "use strict";

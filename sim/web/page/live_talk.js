@@ -1,7 +1,7 @@
 /* The live page for calls and queues: the menus that add a failure, and the list of the failures in effect. */
 "use strict";
 const MOST_TARGETS = 300;
-const talk = { runs: [], charts: [], numbers: null, sequences: [] };
+const talk = { runs: [], charts: [], numbers: null, sequences: [], targets: {} };
 
 /* ---- the menus ---- */
 
@@ -37,8 +37,16 @@ function targetsOf(kind) {
         [value, `${hostText(a)} – ${hostText(b)}${runs.size < talk.runs.length ? `, only in ${[...runs].join(", ")}` : ""}`]);
 }
 
+/* A failure can keep a process from starting, or a link from being used.  Such targets stay in the menu. */
+function rememberTargets() {
+    for (const { value: kind } of $("#kind").options) {
+        const known = talk.targets[kind] ??= new Map();
+        for (const [value, text] of targetsOf(kind)) if (!known.has(value)) known.set(value, text);
+    }
+}
+
 function fillTargets() {
-    const menu = $("#target"), before = menu.value, targets = targetsOf($("#kind").value);
+    const menu = $("#target"), before = menu.value, targets = [...talk.targets[$("#kind").value] ?? []];
     menu.replaceChildren();
     for (const [value, text] of targets.slice(0, MOST_TARGETS)) el(menu, "option", { value }, text);
     if (targets.length > MOST_TARGETS) el(menu, "option", { disabled: "" }, `and ${group(targets.length - MOST_TARGETS)} more`);
@@ -59,6 +67,8 @@ function remarkOn(failure, run, period) {
         return isSame && from <= period.from && period.from < until;
     });
     if (isDownAlready) return "It is down already at that time.";
+    if (failure.hasEnd && period.planned === Infinity && !period.isCommand)
+        return `Its planned end lies after that of the run, at ${duration(endOfRun(run))}.`;
     if (period.until < period.planned && period.planned < Infinity)
         return `The scenario restarts the process before ${duration(period.planned)}. For a longer outage, let its host fail.`;
 
@@ -102,7 +112,7 @@ const failureNames = () => [...new Set(talk.runs.flatMap(({ failures }) => failu
 function showTalk({ runs, charts, numbers }) {
     const known = talk.runs.length ? failureNames() : null;
     Object.assign(talk, { runs, charts, numbers });
-    fillTargets();
+    rememberTargets(), fillTargets();
 
     $("#charts").replaceChildren();
     talk.sequences = runs.map((run, i) => {

@@ -58,16 +58,18 @@ class Timeline {
         this.needle = el(svg, "line", { y1: 0, y2: base, stroke: "var(--ink)", "stroke-width": 1.5 });
         this.move();
     }
-    /* Writes each name below the right end of its curve.  If two names would overlap, moves the lower one to the
-     * left. */
+    /* Writes each name below the right end of its curve.  Names that would overlap share a line, which wraps.  One that
+     * finds no room is left out. */
     drawNames(svg, w, y) {
-        const style = "font-size:12px;font-weight:640;fill:var(--t)";
-        let edge = w - 14, above = -99;
+        const LINE = 14, style = "font-size:12px;font-weight:640;fill:var(--t)";
+        let edge = w - 14, line = -99;
         for (const curve of [...this.curves].sort((a, b) => b.times.length / b.of - a.times.length / a.of)) {
-            const top = Math.min(y(curve.times.length / curve.of) + 15, y(0) - 5);
-            if (top - above >= 14) edge = w - 14;
-            const text = el(svg, "text", { class: `halo v${curve.color}`, x: edge, y: top, "text-anchor": "end", style }, curve.name);
-            edge -= text.getComputedTextLength() + 12, above = top;
+            const top = Math.min(y(curve.times.length / curve.of) + 15, y(0) - 5), width = widest(svg, [curve.name], style);
+            if (top - line >= LINE || width > edge) edge = w - 14, line = Math.max(top, line + LINE);
+            if (line > y(0) || width > edge) continue;
+
+            el(svg, "text", { class: `halo v${curve.color}`, x: edge, y: line, "text-anchor": "end", style }, curve.name);
+            edge -= width + 12;
         }
     }
     move() {

@@ -24,6 +24,8 @@ const RETAINING = `[network]\nlatency = 10 ms\n[overlay]\nnodes = 15
 
 const PLUMTREE = `[network]\nlatency = 10 ms\n[overlay]\nkind = ring\nnodes = 9\n[protocol]\nkind = plumtree\n[workload news]\nkind = publish\n`;
 
+const RING = PLUMTREE.replace("kind = plumtree", "kind = tree\nrepair = neighbor\nheartbeat = 50 ms").replace("nodes = 9", "nodes = 4");
+
 function file(name, text) {
     fs.writeFileSync(path.join(directory, name), text);
     return path.join(directory, name);
@@ -97,8 +99,12 @@ async function dots() {
     const [dot, label] = await page(`[$("#chart .curve path"), labels[8][1]].map((e) => e.getBoundingClientRect()).map((box) => box.left + box.width / 2)`);
     result(Math.abs(dot - label) < 2, "with 12 of 15 nodes down, the dot stands at 80 %", [dot, label]);
 
-    await act(`send({ do: "repeat", times: 5, share: .6 })`);
-    result(String((await shares()).map((nodes) => +nodes.toFixed(6))) === "12,0,2,5,7,9", "repeated publications plot whole nodes", await shares());
+    await browser.run(`window.labelled = new Set(), socket.addEventListener("message", () => labelled.add($("#many").textContent)), $("#many").click()`);
+    await browser.comes("live.repeated < 0");
+    const repeated = (await shares()).slice(1).map((nodes) => +nodes.toFixed(6));
+    result(String(repeated) === String(Array.from({ length: 50 }, (_, i) => Math.round(9 * i / 49))), "repeated publications plot whole nodes", repeated);
+    result(await page("labelled.size") === 50, "the button counts them", await page("[...labelled]"));
+    result(/1 s after its crashes/.test(await text(".hero")), "and the page says how old their crashes are", await text(".hero"));
 }
 
 async function retainingBrokers() {
@@ -138,6 +144,36 @@ async function plumtree() {
     result(times[0] > 70 && times[2] === 70, "Plumtree learns from the publications since a crash", times);
 }
 
+const menuOf = (panel, index) => `document.querySelectorAll("#pair .overlay")[${panel}].querySelectorAll("select")[${index}]`;
+const pick = (menu, value) => act(`const menu = ${menu}; menu.value = "${value}", menu.dispatchEvent(new Event("change"))`);
+
+/* Node 1 is a child of the source, and node 2 gets the publication the other way round after the repair. */
+async function menus() {
+    const state = () => page("live.panels.map((panel) => [outcome(panel).reached, panel.dots.length, panel.earlier.length])[0]");
+    await act("toggle(1)"), await publish();
+    result(String(await state()) === "2,1,0", "a tree on a ring repairs a crash", await state());
+    result(/1 moved to another parent/.test(await text(".counts")), "the legend counts moves to a neighbor", await text(".counts"));
+
+    await pick(menuOf(0, 1), "flood"), await publish(), await pick(menuOf(0, 1), "tree"), await publish();
+    result(String(await state()) === "2,2,1", "going back in a menu restores the repair, and continues its curve", await state());
+
+    await pick(`$("#network select")`, "50 ms"), await pick(`$("#network select")`, "10 ms"), await publish(), await browser.settle();
+    result(String(await state()) === "2,3,1", "the scenario's latency stays in its menu", await state());
+
+    const [dot, start, end, label] = await page(`((leader, dot, label) => [dot.transform.baseVal[0].matrix.e, leader.getPointAtLength(0).x,
+        leader.getPointAtLength(1e6).y, +label.getAttribute("y")])(...["#chart .leader", "#chart .curve path", "#chart text.v0"].map((part) => $(part)))`);
+    result(Math.abs(dot - start) < 1 && Math.abs(end - label) < 6, "a line leads from a curve to its label", [dot, start, end, label]);
+}
+
+async function manyVariants() {
+    await browser.size(1280, 800), await act("toggle(1)"), await publish(), await browser.settle();
+    const sizes = await page("live.panels.map(({ overlay }) => Math.min(overlay.canvas.clientWidth, overlay.canvas.clientHeight))");
+    result(sizes.length === 9 && sizes.every((size) => size >= 230), "nine overlays scroll, and keep their size", sizes);
+    const lefts = await page(`[...document.querySelectorAll("#time .halo")].map((name) => name.getBoundingClientRect().left - $("#play").getBoundingClientRect().right)`);
+    result(lefts.length === 9 && lefts.every((left) => left > 0), "no name of a curve covers the button of the replay", lefts);
+    await browser.keep("nine");
+}
+
 async function deployment() {
     await browser.size(1280, 800), await publish(), await browser.settle();
     const boxes = await page(`live.panels.map(({ overlay }) => overlay.canvas.getBoundingClientRect())
@@ -146,6 +182,11 @@ async function deployment() {
     const cores = await page("live.panels.map(({ overlay }) => overlay.core.map((n) => overlay.name(n)))");
     result(cores[0].includes("ap-edge1") && String(cores[1]) === String(cores[0]) && !cores[2].length, "brokers and core have their names", cores);
     await browser.keep("deployment");
+
+    for (const protocol of ["flood", "broker"]) {
+        await pick(menuOf(0, 1), protocol);
+        result(await page("live.panels[0].setting.protocol") === protocol, `the panel of the brokers accepts ${protocol}`, await text("#pair"));
+    }
 }
 
 (async () => {
@@ -157,7 +198,9 @@ async function deployment() {
         });
         await visit(browser, banyan, file("retaining.ini", RETAINING), retainingBrokers);
         await visit(browser, banyan, file("plumtree.ini", PLUMTREE), plumtree);
+        await visit(browser, banyan, file("ring.ini", RING), menus);
         await visit(browser, banyan, path.join(scenarios, "deployment.ini"), deployment);
+        await visit(browser, banyan, path.join(scenarios, "failures", "tree-repair.ini"), manyVariants);
     } finally {
         await browser.stop();
     }

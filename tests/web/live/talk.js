@@ -46,6 +46,11 @@ async function serverCrash() {
     result(String(links) === String(Array.from({ length: 14 }, (_, i) => `${i >> 1}-${i + 1}`)), "the menu has the links of the tree", links);
     await fits("server-crash");
 
+    await restoreLast(100);
+    await shows("#failures b", /after that of the run, at 60 s/, "the page says that a restore comes too late");
+    await browser.run(`$("#keep").click()`), await browser.comes(`$("#dialog").open`);
+    await shows("#dialog p", /repeats these runs/, "the dialog speaks of runs"), await browser.run(`$("#dialog").close()`);
+
     await restoreLast(20);
     await shows(".totals", /0 of 1 call completed; timed out: 1/, "a failure of the scenario can get another end");
     await clear(), await fail("host-crash", "n0", .3);
@@ -132,6 +137,14 @@ async function oneHost() {
     await fits("one-host");
 }
 
+async function crashBeforeStart() {
+    const menu = () => browser.run(`return [$("#target").value, ...[...$("#target").options].map((option) => option.value)]`);
+    await clear();
+    const [, ...before] = await menu();
+    await fail("process-crash", before.at(-1), 0);
+    result(String(await menu()) === String([before.at(-1), ...before]), "a process that fails before its start stays in the menu", await menu());
+}
+
 const tandem = () => shows(".curves text", /q1.*q5|q5.*q1/, "each of several queues has its curve");
 
 const visitLesson = (name, check) => visit(browser, banyan, path.join(scenarios, "ipc", `${name}.ini`), check);
@@ -145,6 +158,7 @@ const visitLesson = (name, check) => visit(browser, banyan, path.join(scenarios,
         await visitLesson("rpc-against-queues", ownRestart);
         await visitLesson("amqp-consumer-crash", longRun);
         await visitLesson("queue-competing-consumers", oneHost);
+        await visitLesson("queue-receiver-away", crashBeforeStart);
         await visitLesson("queue-tandem", tandem);
     } finally {
         await browser.stop();

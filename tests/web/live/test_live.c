@@ -349,7 +349,7 @@ static void all_members_stay_subscribed(void)
 }
 
 /* Plumtree learns, so its group also gets the publications since the crash. */
-static void a_failure_ages_up_to_two_minutes(void)
+static void a_failure_ages_with_each_publication(void)
 {
     static const struct { const char *message, *age; } steps[] = {
         { "{\"do\":\"fail\",\"nodes\":[1],\"at\":0}", "1000.0" },
@@ -388,17 +388,62 @@ static void a_change_at_time_0_prepares_the_next_publication(void)
     live_world_free(world);
 }
 
-static void repeated_publications_have_evenly_spaced_shares(void)
+static void a_repeated_publication_crashes_whole_nodes(void)
 {
-    static const char *const shares[] = { "0.0", "0.25", "0.5", "0.75" };
     LiveWorld *world = open_flood("[overlay]\nkind = ring\nnodes = 8\n");
-    g_autoptr(GPtrArray) answers = ask(world, "{\"do\":\"repeat\",\"times\":4,\"share\":0.75}");
-    g_assert_cmpuint(answers->len, ==, G_N_ELEMENTS(shares));
+    g_autoptr(GPtrArray) answers = ask(world, "{\"do\":\"repeat\",\"share\":0.3}");
+    g_autofree char *share = list_of(said(answers, "dots"), "share");
+    g_assert_cmpstr(share, ==, "0.25");
+    live_world_free(world);
+}
 
-    for (guint i = 0; i < answers->len; i++) {
-        g_autofree char *share = list_of(answers->pdata[i], "share");
-        g_assert_cmpstr(share, ==, shares[i]);
+static char *saved_text(LiveWorld *world)
+{
+    g_autoptr(GPtrArray) answers = ask(world, "{\"do\":\"save\"}");
+    return list_of(said(answers, "scenario"), "text");
+}
+
+static void going_back_in_a_menu_restores_the_scenario(void)
+{
+    static const struct { const char *section, *key, *other, *own; } menus[] = {
+        { "protocol", "kind", "flood", "tree" },
+        { "overlay", "kind", "hyparview", "random-regular" },
+        { "network", "latency", "50 ms", "by variant" },
+        { "network", "loss", "5 %", "0 %" },
+    };
+    LiveWorld *world = open_flood("[overlay]\nkind = random-regular\ndegree = 4\nnodes = 12\n[variant other]\n"
+                                  "[variant mesh]\nprotocol.kind = tree\nprotocol.repair = neighbor\n"
+                                  "network.latency = 7 ms\n");
+    g_autofree char *own = saved_text(world);
+    for (size_t i = 0; i < G_N_ELEMENTS(menus); i++)
+        set(world, menus[i].section, menus[i].key, menus[i].other);
+    for (size_t i = 0; i < G_N_ELEMENTS(menus); i++)
+        set(world, menus[G_N_ELEMENTS(menus) - 1 - i].section, menus[G_N_ELEMENTS(menus) - 1 - i].key,
+            menus[G_N_ELEMENTS(menus) - 1 - i].own);
+
+    g_autofree char *restored = saved_text(world);
+    g_assert_cmpstr(restored, ==, own);
+    live_world_free(world);
+}
+
+/* Broker 1 is down for five publications.  Its clients move, and do not return by themselves. */
+static void a_failure_that_has_ended_keeps_its_effect(void)
+{
+    LiveWorld *world = open_flood("[overlay]\nnodes = 9\n[variant a]\nprotocol.kind = broker\nprotocol.brokers = 1..2\n");
+    g_autofree char *moved = NULL, *senders = NULL;
+    for (int i = 0; i < 80; i++) {
+        if (i == 0 || i == 5)
+            g_ptr_array_unref(ask(world, i ? "{\"do\":\"revive\",\"nodes\":[1]}" : "{\"do\":\"fail\",\"nodes\":[1]}"));
+        if (i == 75)
+            g_ptr_array_unref(ask(world, "{\"do\":\"fail\",\"link\":[7,8]}"));
+
+        g_autoptr(GPtrArray) answers = ask(world, "{\"do\":\"publish\"}");
+        g_free(senders);
+        senders = list_of(said(answers, "spread"), "by");
+        if (i == 10) moved = g_strdup(senders);
     }
+    g_assert_cmpstr(moved, ==, "[-1,2,0,2,2,2,2,2,2]");
+    g_assert_cmpstr(senders, ==, moved);
     live_world_free(world);
 }
 
@@ -420,9 +465,9 @@ static void the_size_is_that_of_the_runs_shown(void)
     static const struct { const char *sections, *note; } rows[] = {
         { "[overlay]\nkind = ring\nnodes = 10\n[variant mesh]\n[variant large]\noverlay.nodes = 1000\n", "left out: large." },
         { "[overlay]\nkind = ring\nnodes = 1000\n[variant mesh]\noverlay.nodes = 10\n", "" },
-        { "[overlay]\nkind = ring\nnodes = 1000\n[sweep]\noverlay.nodes = 10, 1000\n", "first sweep point" },
-        { "[overlay]\nkind = ring\n[sweep]\noverlay.nodes = 10, 20\n", "first sweep point" },
-        { "[overlay]\nkind = ring\n[case a]\noverlay.nodes = 10\n[case b]\noverlay.nodes = 20\n", "one case" },
+        { "[overlay]\nkind = ring\nnodes = 1000\n[sweep]\noverlay.nodes = 10, 1000\n[variant mesh]\n", "first sweep point" },
+        { "[overlay]\nkind = ring\n[sweep]\noverlay.nodes = 10, 20\n[variant mesh]\n", "first sweep point" },
+        { "[overlay]\nkind = ring\n[case a]\noverlay.nodes = 10\n[case b]\noverlay.nodes = 20\n[variant mesh]\n", "one case" },
     };
     for (size_t i = 0; i < G_N_ELEMENTS(rows); i++) {
         LiveWorld *world = open_flood(rows[i].sections);
@@ -594,11 +639,12 @@ int main(int argc, char **argv)
     g_test_add_func("/live/a_change_replaces_the_later_ones_of_its_node", a_change_replaces_the_later_ones_of_its_node);
     g_test_add_func("/live/the_reason_is_the_failure_that_did_harm", the_reason_is_the_failure_that_did_harm);
     g_test_add_func("/live/the_chart_takes_only_dots_and_has_a_limit", the_chart_takes_only_dots_and_has_a_limit);
-    g_test_add_func("/live/a_failure_ages_up_to_two_minutes", a_failure_ages_up_to_two_minutes);
+    g_test_add_func("/live/a_failure_ages_with_each_publication", a_failure_ages_with_each_publication);
     g_test_add_func("/live/a_change_at_time_0_prepares_the_next_publication",
                     a_change_at_time_0_prepares_the_next_publication);
-    g_test_add_func("/live/repeated_publications_have_evenly_spaced_shares",
-                    repeated_publications_have_evenly_spaced_shares);
+    g_test_add_func("/live/a_repeated_publication_crashes_whole_nodes", a_repeated_publication_crashes_whole_nodes);
+    g_test_add_func("/live/going_back_in_a_menu_restores_the_scenario", going_back_in_a_menu_restores_the_scenario);
+    g_test_add_func("/live/a_failure_that_has_ended_keeps_its_effect", a_failure_that_has_ended_keeps_its_effect);
     g_test_add_data_func("/live/a_plain_tree_shows_no_repairs", "none", the_page_learns_whether_a_tree_repairs);
     g_test_add_data_func("/live/a_repaired_tree_shows_them", "grandparent", the_page_learns_whether_a_tree_repairs);
     g_test_add_func("/live/group", the_page_publishes_to_a_fixed_group);
