@@ -52,7 +52,8 @@ typedef struct {
     uint32_t row_count;
     uint64_t *expected;    /* like WhyTrial.missed */
     Mechanisms mechanisms; /* of the publications in `asked` */
-    /* Like WhyTrial.missed, for MISS_JOINING, MISS_LEFT and, if the links never change, MISS_NO_PATH; else NULL. */
+    /* Like WhyTrial.missed, for MISS_JOINING, MISS_LEFT, MISS_PARTITION and, if the links never change,
+     * MISS_NO_PATH; else NULL. */
     uint64_t *marks[MISS_KINDS];
     GPtrArray *trials; /* array of WhyTrial *; the first is the real run */
     GArray *untried;   /* array of Untried */
