@@ -73,6 +73,11 @@ def failure_bands():
          "failure f.downtime=2 s; plot t.x=time")
     check("whole time: nodes leave and rejoin (churn)" in caption("t"), "light churn has no band", caption("t"))
 
+    for length, bands in (2, [(10, 12), (15, 17), (20, 22)]), (6, [(10, 26)]):
+        draw("workload w.publications=60; failure f.kind=crash; failure f.nodes=1..3; failure f.at=10 s",
+             f"failure f.stagger=5 s; failure f.recover-after={length} s; plot t.x=time")
+        equal(failures("t"), [bands], f"a rolling restart with outages of {length} s has a band for each outage")
+
     variants = [f"{OUTAGE}; failure f.at={at} s".replace("failure f", f"variant at{at}.failure.f") for at in (10, 40)]
     draw("workload w.publications=60; variant healthy.label=healthy", *variants,
          "plot t.x=time; plot t.panels=variant; plot one.x=time; plot one.curves=variant")

@@ -56,6 +56,9 @@ def misses_over_time() -> None:
     missed = column("course", "mean")
     equal((missed[0], missed[-1]), (0, 30), "a series in misses() is recorded and drawn")
 
+    draw(CHAIN + "[failure f]\nkind = link-cut\nlinks = 0-1\n", course=f"x = time; {MISSES}; y-scale = log")
+    equal(set(column("course", "mean")), {100}, "a logarithmic axis has room if everything is missed")
+
 
 def upper_bound() -> None:
     draw("duration = 45 ms\n" + CHAIN + "publications = 1\nstart = 0 s\n", early=MISSES)
