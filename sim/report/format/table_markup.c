@@ -117,7 +117,7 @@ void table_write_html(const Table *table, GString *out)
     g_autoptr(GArray) parts = grid_parts(table, UNLIMITED);
     const TableGrid *grid = &g_array_index(parts, TableGrid, 0);
 
-    g_string_append(out, "<thead>\n");
+    g_string_append_printf(out, "<thead data-labels=\"%u\">\n", grid->labels);
     write_html_headings(out, grid);
     g_string_append(out, "</thead><tbody>\n");
 

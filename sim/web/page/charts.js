@@ -196,7 +196,7 @@ function rowChart(box, spec) {
         const foot = 30;
         const step = Math.min(84, (h - foot) / lines.length);
         const end = step * lines.length;
-        const svg = el(box, "svg", { width: w, height: h, "aria-label": spec.title });
+        const svg = el(box, "svg", { width: w, height: end + foot, "aria-label": spec.title });
         const bold = `font-size:${size}px;font-weight:640`;
         const left = Math.min(w * .46, widest(svg, lines.map((line) => line.name), bold) + 22);
         const right = widest(svg, lines.map((line) => line.points[0] ? line.points[0][3] : line.missing[0] || "–"), bold) + 26;

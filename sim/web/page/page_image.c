@@ -30,10 +30,10 @@ static double append_image(GString *out, const char *file, const char *class, gu
 
     const char *box = strstr(start, "viewBox=\"0 0 ");
     double width = box ? g_ascii_strtod(box + strlen("viewBox=\"0 0 "), NULL) : 0;
-    g_string_append_printf(
-        out,
-        "<div class=\"%s\"><svg font-family=\"Arial\" role=\"img\" aria-labelledby=\"" DOCUMENT_CAPTION_ID "\"%s</div>",
-        class, number, plain ? plain : "></svg>");
+    const char *font = memmem(start, strcspn(start, ">"), "font-family", strlen("font-family"));
+    g_string_append_printf(out,
+                           "<div class=\"%s\"><svg%s role=\"img\" aria-labelledby=\"" DOCUMENT_CAPTION_ID "\"%s</div>",
+                           class, font ? "" : " font-family=\"Arial\"", number, plain ? plain : "></svg>");
     return width;
 }
 

@@ -138,8 +138,10 @@ static void describe_statistics(const Page *page, RunCount runs, bool has_compar
     if (samples_have_precision(page->samples) && runs.least < runs.most)
         say(passage, "If two values have different numbers of runs, all runs count, and the test is Welch's, with the "
                      "covariance of the pairs.");
-    say(passage, "Their intervals are neither widened nor corrected, so one can exclude 0 although the test is "
-                 "undecided. Differences are computed before rounding, and those of percentages are in points.");
+    say(passage, "Their intervals have no such correction, so one can exclude 0 although the test is undecided.");
+    if (has_publications(page))
+        say(passage, "For delivery ratios, the end further from 0 is widened for rare losses too.");
+    say(passage, "Differences are computed before rounding, and those of percentages are in points.");
 }
 
 void page_add_method(const Page *page, bool has_comparison)

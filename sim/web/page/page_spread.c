@@ -12,6 +12,7 @@
  * `number` names the publication, and `due` is its time in ms.
  * `caught` has pairs of a node in `down` and the time of the copy that it got nevertheless, ms.
  * `later` of the nodes in `down` crashed after the publication was made.
+ * `sourceCrashed`: so did the source, with copies still to send; it is not in `down`.
  * `aside` lists the nodes that are not members; with `unsure`, some of them are members that were cut off.
  * Those that relay the publication have `at` and `by`, too.
  * The nodes outside the overlay of a group are left out.

@@ -4,6 +4,7 @@ const data = JSON.parse($("#data").textContent), { variants, axis, combos, metri
 const runs = data.runs > 1 ? `${metric.runs} Dots are single runs.` : "One run.";
 const tableNotes = new Set([...document.querySelectorAll("#section-results .note")].map((p) => p.textContent));
 for (const spread of data.spreads) if (spread) spread.at = spread.at.map((t) => t < 0 ? -1 : t / 1000);
+for (const spread of data.spreads) if (spread?.sourceCrashed) spread.down.push(data.worlds[spread.world].source), spread.later++;
 
 /* ---- curves: one per variant; with only one variant, one per value of the second swept key ---- */
 
@@ -291,6 +292,18 @@ if ($("#stage")) start();
 
 for (const link of document.querySelectorAll("nav a"))
     link.addEventListener("click", () => $(`${link.hash} > details`)?.setAttribute("open", ""));
+
+/* On a phone, the labels of the rows stay in view while a table scrolls.  If they would leave too little room for the
+ * numbers, the later ones slide over the earlier ones. */
+function pinLabels(box, { tHead, tBodies }) {
+    const MOST_SHARE = .6, rows = [tHead.rows[0], ...tBodies[0].rows];
+    for (let c = 0, left = 0; c < Math.max(1, tHead.dataset.labels) && rows[0].cells[c].colSpan === 1; c++) {
+        const { width } = rows[0].cells[c].getBoundingClientRect(), place = Math.max(0, Math.min(left, MOST_SHARE * box.clientWidth - width));
+        for (const { cells } of rows) cells[c].classList.add("label"), cells[c].style.left = `${place}px`;
+        left += width;
+    }
+}
+for (const table of document.querySelectorAll(".scroll > table")) fitted(table.parentElement, () => pinLabels(table.parentElement, table));
 
 /* Elsewhere on the page, Space scrolls as usual. */
 function isReplayInView() {

@@ -105,8 +105,12 @@ function addChartSaving(figure, title) {
     addSaving(figure, name, imageWays(name, () => onPaper(() => chartPicture(figure, title))));
 }
 
-/* A text that a spreadsheet would calculate gets an apostrophe. */
-const fieldOf = (element) => element.textContent.replace(/\s+/g, " ").trim().replace(/^(?=[=@"]|[+-](?![\d.,]*( |$)))/, "'");
+/* A text that a spreadsheet would calculate gets an apostrophe.  One that begins with a quotation mark is quoted, or the
+ * spreadsheet would remove that mark. */
+function fieldOf(element) {
+    const text = element.textContent.replace(/\s+/g, " ").trim();
+    return text.startsWith('"') ? `"${text.replaceAll('"', '""')}"` : text.replace(/^(?=[=@]|[+-](?![\d.,]*( |$)))/, "'");
+}
 
 /* Returns the cells of a figure's table with tabs between them, and then its notes.  Each column of a wide cell repeats
  * its text, and so does each row of a high one. */

@@ -164,12 +164,12 @@ static void a_condition_names_its_rows(void)
         { ALL OVERLOADED "row b" ALL GOAL(delivery_ratio, ge, 0.5), "*Overload for a, *" },
         { LINE(a) OVERLOADED ELEVEN, "!*Overload*" },
         { LINE(a) OVERLOADED ELEVEN LINE(m), "* Overload for a at nodes = 5, *" },
-        { BEHIND "row b" IN_TIME, "* Backlog for a, calls or messages take ever longer *" },
+        { BEHIND "row b" IN_TIME, "Backlog for a, calls or messages take ever longer *" },
         { AT(a, 4) IN_TIME AT(a, 5) BEHIND, "*; falling behind at nodes = 5.*" },
         { AT(a, 4) IN_TIME AT(a, 5) BEHIND, "!*Backlog*" },
         { ALL REMARK(REMARK_START) "row b" ALL REMARK(REMARK_FORMING),
-          "* Timing for a, nodes crash *. Also, for b, the publications begin *" },
-        { DEADLINES ALL "row b" ALL, "* Deadline * of 1 s for a and 2 s for b. *" },
+          "Timing for a, nodes crash *. Also, for b, the publications begin *" },
+        { DEADLINES ALL "row b" ALL, "Deadline * of 1 s for a and 2 s for b. *" },
         { DEADLINES LINE(a) LINE(b), "* Deadline a delivery counts only within its deadline. *" },
         { "[scenario]; deadline = 1 s" LINE(a) LINE(b), "* Deadline * of 1 s. With nodes = 5, *" },
     };
@@ -186,7 +186,7 @@ static void only_different_designs_are_unequal(void)
            "%') FROM run"
     static const Described rows[] = {
         { DIFFER("protocol.kind = tree; network.upload = 1 Mbit/s; network.loss = 1 %"),
-          "* Unequal the variants differ in the network (loss and upload). *" },
+          "Unequal the variants differ in the network (loss and upload). *" },
         { DIFFER("network.loss = 1 %; record.deliveries = yes"), "!*Unequal*" },
         { DIFFER("network.loss = 1 %; protocol.over = connection"), "!*Unequal*" },
         { MORE_WORK_AT(4), "* Unequal the variants differ in the number of calls or messages. *" },

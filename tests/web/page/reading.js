@@ -173,7 +173,7 @@ async function wideTables() {
         return [...document.querySelectorAll("figure.table")].map((figure) => ({ saved: tableText(figure),
             seen: ((table) => { ${AS_SEEN} })($("table", figure)), note: $(".note", figure)?.textContent.replace(/\\s+/g, " ").trim() ?? "",
             isHigh: !!$("[rowspan]", figure) }))`);
-    const wrong = tables.filter(({ saved, seen, note }) => !saved.replaceAll("\t'", "\t").startsWith(seen) || !saved.includes(note));
+    const wrong = tables.filter(({ saved, seen, note }) => !saved.replaceAll("\t'", "\t").startsWith(seen) || !saved.includes(note.replace(/^".*/, (quoted) => quoted.replaceAll('"', '""'))));
     result(!wrong.length && tables.some((table) => table.isHigh && table.note),
         "a copied heading stands above its column, and the notes follow", JSON.stringify(wrong));
 
@@ -193,6 +193,53 @@ async function deadSource() {
     result(number >= 5 && number === second && counts.startsWith("0 reached"), "the replay shows that the source was down", `${note} ${counts}`);
 }
 
+/* The source needs 4 s for its four copies, and crashes before. */
+async function dyingSource() {
+    fs.writeFileSync(path.join(directory, "dying.ini"), `${CHAIN.replace("arity = 1", "arity = 4")}publications = 1\nsize = 125 kB
+[failure f]\nkind = crash\nnodes = 0\nat = 2.05 s\n`);
+    await open(path.join(directory, "dying.ini"), "--set", "network.upload=1 Mbit/s");
+    const counts = await browser.run(`return $(".counts").innerText.replace(/\\s+/g, " ")`);
+    result(/cut off 1 crashed meanwhile$/.test(counts), "a source that crashes while it sends is counted", counts);
+}
+
+/* Gossip misses some nodes without any failure.  But no node behind the partition could have got a copy. */
+async function gossipAndPartition() {
+    fs.writeFileSync(path.join(directory, "halves.ini"), `[network]\nlatency = uniform(10 ms, 100 ms)\n[overlay]\nkind = complete\nnodes = 40
+[protocol]\nkind = gossip\nfanout = 2\n[workload w]\nkind = publish\ninterval = 500 ms\nduration = 20 s
+[failure cut]\nkind = partition\nnodes = 20..39\nat = 5.2 s\nuntil = 12.2 s\n`);
+    await open(path.join(directory, "halves.ini"));
+    const reasons = await browser.run("return Array.from({ length: 20 }, (_, n) => panels[0].overlay.story(20 + n)[0])");
+    result(reasons.every((reason) => /partition|failure cut/.test(reason)), "each node behind a partition has it as its reason", reasons);
+}
+
+async function rollingRestart() {
+    await open(path.join(scenarios, "failures", "rolling-restart.ini"), "--set", "overlay.nodes=12", "--replications", "2");
+    const method = await browser.run(`return $("#section-method").textContent`);
+    result(/further from 0 is widened/.test(method), "the method says that the intervals of differences are widened", method);
+
+    const html = fs.readFileSync(path.join(directory, "rolling-restart.html"), "utf8"), fonts = html.match(/<svg [^>]*role="img"[^>]*>/g);
+    result(fonts.every((tag) => tag.split("font-family=").length === 2), "each figure names its fonts once", fonts);
+
+    const [height, lowest] = await browser.run(`const svg = chartPicture($(".hero"), "title"), chart = $("svg", svg);
+        return [+svg.getAttribute("height"), +chart.getAttribute("y") + Math.max(...[...chart.querySelectorAll("text")].map((e) => +e.getAttribute("y")))]`);
+    result(height - lowest < 30, "a saved chart ends below its axis", [height, lowest]);
+
+    const field = await browser.run(`return fieldOf(el(null, "p", {}, '"=1" is a name'))`);
+    result(field === '"""=1"" is a name"', "a copied text keeps its quotation marks", field);
+    await browser.keep("rolling");
+}
+
+async function labelsOfRows() {
+    fs.writeFileSync(path.join(directory, "rows.ini"), `${WIDE}[sweep]\nfailure.outage.fraction = 10 %, 20 %\n`);
+    await open(path.join(directory, "rows.ini")), await browser.size(400, 800);
+    const seen = await browser.run(`const box = [...document.querySelectorAll(".table .scroll")].find((e) => e.scrollWidth > 1.2 * e.clientWidth);
+        const [first, second] = $("tbody tr", box).cells;
+        box.scrollLeft = box.scrollWidth, first.scrollIntoView({ block: "center" }), box.scrollLeft = box.scrollWidth;
+        return [first, second].map((cell) => cell.getBoundingClientRect()).map(({ x, y }) => document.elementFromPoint(x + 3, y + 3)?.textContent)`);
+    result(/^10\s%,(tree|mesh)$/.test(seen), "on a phone, a scrolled table keeps all labels of its rows", seen);
+    await browser.keep("rows-phone");
+}
+
 /* The last node is down from 2.5 s to 6.5 s, and then asks for what it has missed. */
 async function catchUp() {
     const recovering = CHAIN.replace("kind = tree", "kind = tree\nrepair = grandparent\nrecover = yes");
@@ -206,7 +253,8 @@ async function catchUp() {
 (async () => {
     await browser.start(path.join(directory, "profile"));
     try {
-        for (const check of [partition, deadline, overload, senders, racks, wideTables, deadSource, catchUp]) await check();
+        for (const check of [partition, deadline, overload, senders, racks, wideTables, deadSource, dyingSource, gossipAndPartition,
+            rollingRestart, labelsOfRows, catchUp]) await check();
         const said = await browser.ask("POST", "/se/log", { type: "browser" });
         result(!said.length, "the console is empty", JSON.stringify(said));
     } finally {
