@@ -168,7 +168,7 @@ static int replace_regular(const char *path, Bytes bytes)
 {
     struct stat old;
     bool replaces = find_earlier(path, &old);
-    int mode = replaces ? (int)(old.st_mode & ACCESSPERMS) : DEFFILEMODE;
+    int mode = replaces ? S_IRUSR | S_IWUSR : DEFFILEMODE; /* only for the owner, until it has the old group */
 
     g_autoptr(GError) error = NULL;
     GFileSetContentsFlags flags = G_FILE_SET_CONTENTS_CONSISTENT | G_FILE_SET_CONTENTS_DURABLE;

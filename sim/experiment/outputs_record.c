@@ -139,13 +139,18 @@ static bool has_line(const Output *output, const char *word)
     return g_hash_table_contains(indexed.lines, line);
 }
 
-/* After `cp -al`, an appended line would also describe the files of the other directory. */
+/* After `cp -al` or `cp -as`, an appended line would also describe the files of the other directory.  A symbolic link can
+ * lead to any file, so it is never followed. */
 static void unshare_record(const char *record)
 {
     struct stat about;
     g_autofree char *text = NULL;
-    if (lstat(record, &about) == 0 && S_ISREG(about.st_mode) && about.st_nlink > 1 &&
-        g_file_get_contents(record, &text, NULL, NULL))
+    if (lstat(record, &about) != 0)
+        return;
+
+    if (S_ISLNK(about.st_mode))
+        (void)unlink(record);
+    else if (S_ISREG(about.st_mode) && about.st_nlink > 1 && g_file_get_contents(record, &text, NULL, NULL))
         (void)file_write(record, text, -1, NULL);
 }
 

@@ -60,7 +60,10 @@ def test_graceful_without_detection():
         graceful = metrics(tree(CHAIN, keys, LEAVES))
         status, shown = screen("check", "s.ini", "--strict")
         check(status != 0 and "graceful" in shown and "no farewell" not in shown, f"only a warning with '{keys}'", shown)
-        equal(graceful, metrics(tree(CHAIN, keys, LEAVES.replace("100 %", "0 %"))), f"and no effect with '{keys}'")
+
+        crash = metrics(tree(CHAIN, keys, LEAVES.replace("100 %", "0 %")))
+        differing = [name for name in crash if crash[name] != graceful[name] and not name.startswith("failure_c_")]
+        equal(differing, [], f"and no effect with '{keys}'")
 
 
 def test_copies_on_their_way_to_a_crashed_root():

@@ -165,6 +165,15 @@ def damaged_record() -> None:
           "a damaged record removes nothing", done)
 
 
+def linked_record() -> None:
+    os.mkdir("r")
+    os.symlink(os.path.abspath(write("mine", "mine")), "r/.outputs")
+    for latency in "50 ms", "70 ms", "90 ms":
+        run(RING.replace("50 ms", latency), "r")
+    equal(([*Path("r").rglob("*-edited-*")], Path("mine").read_text(encoding="utf-8")), ([], "mine"),
+          "a link in place of the record is replaced, and not followed")
+
+
 EDITS: dict[str, list[Any]] = {
     "latency": [50, 70, 90], "seed": [1, 2],
     "trace": ["t.tsv", "t.tsv", "deep/u", "off"],
@@ -211,6 +220,6 @@ def random_edits() -> None:
         check(not stale and not lost, f"edit {step}, of {key}", f"stale {stale}\nlost {lost}")
 
 
-each_in_its_directory([all_outputs_move, added_replications, damaged_record, random_edits],
+each_in_its_directory([all_outputs_move, added_replications, damaged_record, linked_record, random_edits],
                       with_python=[data_of_a_plugin, log_of_a_plugin, data_of_a_search])
 end()
