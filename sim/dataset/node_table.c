@@ -416,9 +416,7 @@ static bool has_numbers_as_titles(const Sheet *sheet)
 
 static void number_columns(Sheet *sheet)
 {
-    sheet->titles = g_new0(char *, sheet->width + 1);
-    for (guint c = 0; c < sheet->width; c++)
-        sheet->titles[c] = g_strdup_printf("%u", c + 1);
+    sheet_number_titles(sheet);
     sheet_note(sheet, "line %u is read as a node, not as a header", sheet_row(sheet, 0)->line);
 }
 

@@ -12,6 +12,7 @@
  * If a node has several states at the same time, the last one in the file counts.
  */
 #pragma once
+#include "core/text.h"
 #include "core/units.h"
 
 #define TRACE_FORMATS "guess|fta|phone|viewer|simgrid|oversim|list|avt"
@@ -48,6 +49,9 @@ Trace *trace_load(const char *path, TraceFormat format, GError **error);
 Trace *trace_load_in(const char *path, TraceFormat format, double unit, GError **error);
 /* Like trace_load_in(), but also accepts rows that can be uptimes or outages.  Their changes have no meaning. */
 Trace *trace_identify(const char *path);
+
+/* True if the text has the titles of a table of events or sessions, or lines of the form `time,node,event`. */
+bool trace_list_is(const Text *text);
 
 void trace_free(Trace *trace);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC(Trace, trace_free)

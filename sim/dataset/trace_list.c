@@ -162,7 +162,12 @@ bool trace_list_is(const Text *text)
 
 static bool read_node(List *list, guint row, bool up_first, uint32_t *node)
 {
-    const char *cell = list->at[NODE] == SHEET_NONE ? "0" : sheet_cell(&list->table, row, list->at[NODE]);
+    if (list->at[NODE] == SHEET_NONE) {         /* the log of one machine, which has no name */
+        *node = list->draft->trace->nodes ? 0 : trace_node(list->draft, NULL, up_first);
+        return true;
+    }
+
+    const char *cell = sheet_cell(&list->table, row, list->at[NODE]);
     g_autofree char *tidy = name_tidy(cell);
     if (!*cell)
         return sheet_fault(&list->table, row, SIM_ERROR_SYNTAX, list->draft->error,
@@ -769,11 +774,19 @@ static bool assign_columns(List *list, bool sessions)
     return true;
 }
 
-static bool check_session_columns(const List *list)
+/* Intervals have no usual order of columns, so without a header the user must choose them all. */
+static bool check_session_columns(List *list)
 {
-    const Sheet *table = &list->table;
-    if (!table->titles)
-        return sheet_fault(table, 0, SIM_ERROR_SYNTAX, list->draft->error, "no header; add the line 'node,session_start,end' or 'node,outage_start,end'");
+    Sheet *table = &list->table;
+    SheetColumn wanted[COLUMNS];
+    main_columns(list, true, wanted);
+    for (guint role = 0; !table->titles && role < COLUMNS; role++)
+        if (!sheet_chosen(table, &wanted[role]))
+            return sheet_fault(table, 0, SIM_ERROR_SYNTAX, list->draft->error,
+                               "no header; add one, or choose all three columns by their numbers, as in table(FILE, "
+                               "node = 1, outage_start = 2, outage_end = 3)");
+
+    if (!table->titles) sheet_number_titles(table);
     return MAX(list->at[START], list->at[END]) < table->width ||
            sheet_fault(table, SHEET_NONE, SIM_ERROR_SYNTAX, list->draft->error,
                        "no such column; choose it by its title");

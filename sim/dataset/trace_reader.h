@@ -59,9 +59,6 @@ void trace_intervals(TraceDraft *draft, const GArray *intervals);
 /* True if the name of the file ends in .avt, or its lines have the form NODE COUNT START END … */
 bool trace_avt_is(const Text *text);
 
-/* True if the text has the titles of a table of events or sessions, or lines of the form `time,node,event`. */
-bool trace_list_is(const Text *text);
-
 /* ---- trace_times.c ---- */
 
 /* A column of a table that has times or durations. */

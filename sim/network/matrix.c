@@ -37,7 +37,7 @@ static const Param params[] = {
     { "direction", PARAM_CHOICE, FIELD(direction), NULL, 0, 0,
       "type of the values: round-trip times, which are divided by two, or one-way latencies", "rtt|one-way" },
     { "from", PARAM_TEXT, FIELD(from), "", 0, 0,
-      "column with the first place of each pair; default: detected from the header", NULL },
+      "title or number of the column with the first place of each pair; default: detected from the header", NULL },
     { "to", PARAM_TEXT, FIELD(to), "", 0, 0, "column with the second place of each pair", NULL },
     { "value", PARAM_TEXT, FIELD(value), "", 0, 0,
       "column with the latency; if there are several, choose the mean or the minimum, not the maximum", NULL },

@@ -244,8 +244,7 @@ static void wrong_files_are_refused_with_their_line(void)
         { "1,2 3\n1,3,4\n", "ms, rtt", "m.txt:2: wrong line '1,3,4'; write 'i,j value' as in the first line" },
         { "1,2 3\n1,3 y\n", "ms, rtt",
             "m.txt:2: value 'y' in column 3 is not a finite number; write NaN if there is no value" },
-        { "0,1\n1,0\n", "ms, rtt, a, b, c", "m.txt:1: the first line has no column names; "
-          "remove the keys 'from', 'to' and 'value'" },
+        { "0,1\n1,0\n", "ms, rtt, a, b, c", "m.txt:1: unknown column 'a'; the table has no header, so write a number from 1 to 2" },
         { "0,-1\n5,0\n", "ms, rtt, missing = refuse", "m.txt: 1 of 2 ordered pairs have no latency (first: row 1, "
             "column 2); to estimate them, write missing = reverse" },
         { "a,b,c\nx,y,1\nz,w,1\n", "ms, rtt", "m.txt: 8 of 12 ordered pairs have no latency "

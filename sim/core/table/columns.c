@@ -398,6 +398,34 @@ static void sheet_adopt_comment(Sheet *table, const SheetColumn *wanted, guint c
         sheet_hide_comment(table);
 }
 
+/* Columns that are chosen by number fit any first row of words.  Returns false if it is data, because a name in these
+ * columns comes again.  Otherwise notes the doubt, unless a title is known or stands above numbers. */
+static bool confirm_header(Sheet *table, const SheetColumn *wanted, guint count, const guint *found)
+{
+    for (guint c = 0; c < MIN(table->width, MAX_TITLES); c++)
+        if (!cell_is_missing(sheet_cell(table, 0, c)) && sheet_has_numbers(table, 1, c))
+            return true;
+
+    for (guint i = 0; i < count; i++) {
+        const char *chosen = sheet_chosen(table, &wanted[i]);
+        bool is_numbered = chosen && sheet_numbered_column(table, chosen) != SHEET_NONE;
+        if (found[i] == SHEET_NONE
+                ? !wanted[i].optional
+                : !is_numbered || title_match(sheet_cell(table, 0, found[i]), wanted[i].names) > TITLE_PART)
+            return true;
+    }
+
+    for (guint i = 0; i < count; i++) {
+        g_autoptr(GHashTable) below = sheet_column_set(table, 1, found[i]);
+        for (guint k = 0; k < count; k++)
+            if (*sheet_cell(table, 0, found[k]) && g_hash_table_contains(below, sheet_cell(table, 0, found[k])))
+                return false;
+    }
+
+    sheet_note(table, "line %u is read as the header; if it is data, add a header", sheet_row(table, 0)->line);
+    return true;
+}
+
 bool sheet_assign_columns(Sheet *table, const SheetColumn *wanted, guint count, guint *found, GError **error)
 {
     sheet_unfold(table, wanted, count);
@@ -411,7 +439,7 @@ bool sheet_assign_columns(Sheet *table, const SheetColumn *wanted, guint count, 
         match_titles(table, header, wanted, count, found);
     }
 
-    if (header != SHEET_NONE) {
+    if (header != SHEET_NONE && (header || !table->source.keys || confirm_header(table, wanted, count, found))) {
         guint moved = sheet_take_header(table, header);
         for (guint i = 0; i < count; i++)
             found[i] += found[i] == SHEET_NONE ? 0 : moved;

@@ -163,6 +163,13 @@ static void remove_repeated_headers(Sheet *table)
     sheet_remove_rows(table, repeats);
 }
 
+void sheet_number_titles(Sheet *table)
+{
+    table->titles = g_new0(char *, table->width + 1);
+    for (guint c = 0; c < table->width; c++)
+        table->titles[c] = g_strdup_printf("%u", c + 1);
+}
+
 guint sheet_take_header(Sheet *table, guint row)
 {
     g_assert(!table->notations); /* its size depends on the width */

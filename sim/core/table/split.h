@@ -39,6 +39,9 @@ bool sheet_column_is_disabled(const Sheet *table, const SheetColumn *wanted);
 /* Returns the column that a number from 1 means; SHEET_NONE if `chosen` is no such number. */
 guint sheet_numbered_column(const Sheet *table, const char *chosen);
 
+/* Gives a table without a header the titles 1, 2, 3, … */
+void sheet_number_titles(Sheet *table);
+
 /* Fails if a choice has an unknown key or names an unknown column.  Call it before the header is taken. */
 bool sheet_check_choices(const Sheet *table, const SheetColumn *wanted, guint count, GError **error);
 

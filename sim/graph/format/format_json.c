@@ -255,6 +255,7 @@ static bool read_neighbors(Draft *draft, NodeId a, JsonNode *neighbors, Naming n
         set_link_value(draft, value, number);
     }
     for (guint i = 0; list && i < json_array_get_length(list); i++) {
+        if (json_array_get_null_element(list, i)) continue;
         g_autofree char *id = json_node_id(json_array_get_element(list, i));
         NodeId b = 0;
         if (!id) return draft_fault(draft, "a neighbor of node %u has no id", a);

@@ -153,6 +153,11 @@ static bool has_neighbors(AdjacencyEvidence *evidence, const char *node)
         JsonNode *one = json_array_get_element(json_list(value), i);
         if (json_list(one) || json_peers_key(one))
             return false;
+
+        /* In a row with a cell for each key, null is a missing value of a matrix. */
+        if (json_node_is_null(one) && json_array_get_length(json_list(value)) != json_object_get_size(evidence->map))
+            continue;
+
         g_autofree char *id = json_node_id(one);
         if (!id)
             return false;

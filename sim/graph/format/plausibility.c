@@ -10,6 +10,14 @@
 enum { MIN_LINES = 4 }; /* in a shorter file, values too often equal node ids by chance */
 enum { SAMPLE = 1000 }; /* links */
 
+static size_t degree_of(const Draft *draft, NodeId node)
+{
+    size_t count = 0;
+    for (size_t i = 0; i < draft->links.count; i++)
+        count += draft->links.a[i] == node || draft->links.b[i] == node;
+    return count;
+}
+
 /* Returns the one of these words that is a node, but never the second end of a link; else NULL. */
 static const char *find_row_type(const Draft *draft, const char *const *words)
 {
@@ -24,17 +32,19 @@ static const char *find_row_type(const Draft *draft, const char *const *words)
     return NULL;
 }
 
-/* Returns a note if the rows begin with their types, as in NODE,1,north and EDGE,1,2; else NULL.  Free it. */
+/* Returns a note if the rows begin with their types, as in NODE,1,north and EDGE,1,2; else NULL.  Free it.  "edge" alone can
+ * name a server. */
 static char *row_types_note(const Draft *draft)
 {
     static const char *const of_nodes[] = { "NODE", "Node", "node", "VERTEX", "Vertex", "vertex", NULL };
     static const char *const of_links[] = { "EDGE", "Edge", "edge", "LINK", "Link", "link", NULL };
     const char *node = draft->typed ? find_row_type(draft, of_nodes) : NULL;
     const char *link = node ? find_row_type(draft, of_links) : NULL;
-    if (!link)
+    if (!node || (!link && degree_of(draft, GPOINTER_TO_UINT(g_hash_table_lookup(draft->by_name, node)) - 1) < 2))
         return NULL;
-    return g_strdup_printf(SUSPECTS_OPENING "'%s', '%s'; if they give the type of a row, " ONE_LINK_PER_LINE, node,
-                           link);
+
+    g_autofree char *words = g_strjoin("', '", node, link, NULL);
+    return g_strdup_printf(SUSPECTS_OPENING "'%s'; if such a word gives the type of a row, " ONE_LINK_PER_LINE, words);
 }
 
 /* Only ids are checked, because a label can be any text. */
@@ -49,14 +59,6 @@ static void note_suspects(Draft *draft)
     draft->has_suspects = note != NULL;
     if (note)
         g_string_prepend(g_string_prepend_c(draft->notes, '\n'), note);
-}
-
-static size_t degree_of(const Draft *draft, NodeId node)
-{
-    size_t count = 0;
-    for (size_t i = 0; i < draft->links.count; i++)
-        count += draft->links.a[i] == node || draft->links.b[i] == node;
-    return count;
 }
 
 static bool check_arrows(Draft *draft)
