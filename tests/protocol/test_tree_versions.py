@@ -62,7 +62,7 @@ def test_graceful_without_detection():
         check(status != 0 and "graceful" in shown and "no farewell" not in shown, f"only a warning with '{keys}'", shown)
 
         crash = metrics(tree(CHAIN, keys, LEAVES.replace("100 %", "0 %")))
-        differing = [name for name in crash if crash[name] != graceful[name] and not name.startswith("failure_c_")]
+        differing = [name for name in crash if crash[name] != graceful[name] and name not in ("wall_s", "events_per_s")]
         equal(differing, [], f"and no effect with '{keys}'")
 
 

@@ -160,7 +160,7 @@ static void a_condition_names_its_rows(void)
           "* Timing for a and b at nodes = 5, nodes crash *" },
         { AT(a, 4) ALL REMARK(REMARK_START) AT(a, 5) ALL, "* Timing for the rows at nodes = 4, *" },
         { ALL OVERLOADED "row b" ALL, "*first: Overload for a, a link *" },
-        { ALL REMARK(REMARK_UNCHECKED_EXCESS) "row b" ALL, "* Overload for a, *" },
+        { ALL REMARK(REMARK_UNCHECKED_EXCESS) "row b" ALL, "Overload for a, *" },
         { ALL OVERLOADED "row b" ALL GOAL(delivery_ratio, ge, 0.5), "*Overload for a, *" },
         { LINE(a) OVERLOADED ELEVEN, "!*Overload*" },
         { LINE(a) OVERLOADED ELEVEN LINE(m), "* Overload for a at nodes = 5, *" },
