@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "cli/bench.h"
+#include "protocol/built_in.h"
 
 /* The protocol of the workload `timers`, which measures the speed of timers.  Each node sends heartbeats to its
  * neighbors.  When a heartbeat arrives, the receiver restarts its timeout for the sender. */

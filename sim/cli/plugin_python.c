@@ -7,13 +7,13 @@
 #include "cli/home.h"
 #include "core/fork.h"
 #include "experiment/workers/budget.h"
-#include "protocol/gossipsub/extension.h"
+#include "protocol/extensible.h"
 #include "registry.h"
 #include "registry/plugins.h"
 #include "scenario/inputs.h"
 
 /* See python/load.c. */
-typedef const Variant **PythonLoad(const char *path, const gboolean *forced, const GossipSubAccess *gossipsub,
+typedef const Variant **PythonLoad(const char *path, const gboolean *forced, const ExtensionAccess *access,
                                    const char ***sections, char ***files, char ***later, char **problem);
 
 static void *bridge_open(GError **error)
@@ -43,7 +43,7 @@ bool plugin_python_load(const char *path, GError **error)
     g_autofree char *problem = NULL;
     g_autofree const char **sections = NULL;
     g_autofree const Variant **list =
-        load(path, &budget_forced, &gossipsub_access, &sections, &files, &later, &problem);
+        load(path, &budget_forced, &extension_access, &sections, &files, &later, &problem);
     if (!list)
         return error_set(error, SIM_ERROR_SYNTAX, "%s", problem);
 

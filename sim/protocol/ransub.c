@@ -6,6 +6,7 @@
 
 #include "core/compare.h"
 #include "core/memory.h"
+#include "protocol/built_in.h"
 
 enum { CONTROL_BYTES = 20, SAMPLE_BYTES = 6 + 4 * RANSUB_TICKET };
 enum { STALE = 2 };             /* the last answer of a child expires after this number of epochs */

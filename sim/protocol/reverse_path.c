@@ -15,6 +15,7 @@
 #include "core/message_kinds.h"
 #include "core/phrase.h"
 #include "core/send_order.h"
+#include "protocol/built_in.h"
 #include "protocol/protocol.h"
 
 /* A node remembers the last KEPT publications that it has forwarded, to stop routing loops.  passed[] contains their

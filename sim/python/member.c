@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The module banyan._core, with the class Member: what both a protocol and a dynamic overlay may call. */
-#include "python/gossipsub.h"
+#include "python/extension.h"
 #include "python/methods.h"
 
 #include <math.h>
@@ -211,7 +211,8 @@ PyObject *core_module(void)
     PyObject *module = PyModule_Create(&definition);
     if (module && (PyModule_AddType(module, &member_type) || PyModule_AddType(module, &node_type) ||
                    PyModule_AddType(module, &peer_type) || PyModule_AddType(module, &publication_type) ||
-                   PyModule_AddType(module, &timer_type) || PyModule_AddType(module, &router_type)))
+                   PyModule_AddType(module, &timer_type) || PyModule_AddType(module, &router_type) ||
+                   PyModule_AddType(module, &mesh_router_type)))
         Py_CLEAR(module);
     return module;
 }

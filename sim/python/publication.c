@@ -6,6 +6,7 @@
 #include <structmember.h>
 
 #include "protocol/packets.h"
+#include "protocol/roles.h"
 
 static PyPublication *spare; /* a free list of one object, which saves an allocation per message */
 
@@ -17,6 +18,7 @@ PyObject *publication_lend(NodeId sender, const Message *message)
 
     object->facts = *node_publication(turn.node, message->publication);
     object->run = turn.run->serial;
+    object->word = message->word;
     object->id = message->publication;
     object->owner = node_id(turn.node);
     object->sender = sender;
@@ -53,6 +55,7 @@ PyObject *publication_for_source(const Message *message)
         return publication_lend(NODE_NONE, message);
     g_hash_table_steal(turn.run->created, GUINT_TO_POINTER(object->id));
     object->is_new = false;
+    object->word = message->word;
     return (PyObject *)object;
 }
 
@@ -151,12 +154,24 @@ static PyObject *get_published(PyObject *self, void *unused)
     return PyFloat_FromDouble((double)((PyPublication *)self)->facts.published / SIM_S);
 }
 
+static bool is_of_this_run(const PyPublication *object)
+{
+    if (turn.node && turn.run->serial == object->run)
+        return true;
+    PyErr_SetString(PyExc_ValueError, "this publication belongs to an earlier run");
+    return false;
+}
+
 static PyObject *get_whole(PyObject *self, void *unused)
 {
     const PyPublication *object = (PyPublication *)self;
-    if (!turn.node || turn.run->serial != object->run)
-        return PyErr_Format(PyExc_ValueError, "this publication belongs to an earlier run");
-    return PyLong_FromUnsignedLong(node_packet(turn.node, object->id).whole);
+    return is_of_this_run(object) ? PyLong_FromUnsignedLong(node_packet(turn.node, object->id).whole) : NULL;
+}
+
+static PyObject *get_workload(PyObject *self, void *unused)
+{
+    const PyPublication *object = (PyPublication *)self;
+    return is_of_this_run(object) ? PyLong_FromUnsignedLong(node_workload_of(turn.node, object->id)) : NULL;
 }
 
 /* A publication cannot be changed, so it is its own copy. */
@@ -169,6 +184,7 @@ static PyObject *itself(PyObject *self, PyObject *unused)
 static PyMemberDef members[] = {
     { "id", T_UINT, offsetof(PyPublication, id), READONLY, NULL },
     { "source", T_UINT, offsetof(PyPublication, facts.source), READONLY, NULL },
+    { "number", T_UINT, offsetof(PyPublication, facts.number), READONLY, NULL },
     { "size", T_UINT, offsetof(PyPublication, facts.size), READONLY, NULL },
     { "group", T_UINT, offsetof(PyPublication, facts.group), READONLY, NULL },
     { "hops", T_USHORT, offsetof(PyPublication, hops), READONLY, NULL },
@@ -177,6 +193,7 @@ static PyMemberDef members[] = {
 static PyGetSetDef attributes[] = {
     { "published", get_published, NULL, NULL, NULL },
     { "whole", get_whole, NULL, NULL, NULL },
+    { "workload", get_workload, NULL, NULL, NULL },
     { 0 },
 };
 static PyMethodDef methods[] = {

@@ -326,7 +326,7 @@ const Protocol *descriptor_work(const Protocol *named, const void *config)
     const Protocol *given = named->work ? named->work(config) : NULL;
     if (!given)
         return named;
-    if (!registry_is_added(&named->variant))
+    if (!registry_has_own_code(&named->variant))
         return given;
 
     Adopted draft;

@@ -14,6 +14,9 @@ bool registry_add_kind(void *library, const char *section, const Variant *given,
 /* descriptors.c: true if the kind comes from a plug-in. */
 bool registry_is_added(const Variant *variant);
 
+/* The same, but false for a protocol that extends a built-in one and overrides nothing. */
+bool registry_has_own_code(const Variant *kind);
+
 /* Returns the address of `symbol`, a table or function, in the first plug-in that exports it; NULL if none does. */
 const void *registry_table(const char *symbol);
 

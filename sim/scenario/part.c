@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "core/fault.h"
+#include "protocol/extensible.h"
 #include "registry/plugins.h"
 #include "scenario/defaults/supply.h"
 #include "scenario/inputs.h"
@@ -97,6 +98,36 @@ static void call_fill(const PartSource *source, const Keys *keys, void *config)
     params_fill_call(params->len ? &g_array_index(params, Param, 0) : declared, source->inner, keys, source->call, config);
 }
 
+/* True if a value that its key cannot read has an operator or a function.  A rate such as 20 /s is no quotient. */
+static bool is_formula(const Variant *kind, const Param *param, const Keys *keys)
+{
+    static const char signs[] = "[*^]|\\w\\s*\\+|\\s-\\s|/(?!\\s*(s|min|h)\\b)|\\b(log\\d*|ln|sqrt|pow|min|max)\\s*\\(";
+    const char *value = keys_value(keys, param->name);
+    bool takes_text = param->type == PARAM_TEXT || param->type == PARAM_FILE;
+    if (!value || takes_text || !g_regex_match_simple(signs, value, G_REGEX_RAW, 0))
+        return false;
+
+    Param alone[] = { *param, PARAM_END };
+    g_autofree void *config = g_malloc0(kind->config_size);
+    bool is_readable = param_read(alone, value, keys_directory(keys), config, NULL);
+    params_clear(alone, config);
+    return !is_readable;
+}
+
+/* Users write a formula where a rule has no key.  Removes these values, so that each gets one error. */
+static void formulas_refuse(const Variant *kind, Keys *keys)
+{
+    for (const Param *param = extensible_of(kind) ? kind->params : NULL; param && param->type; param++) {
+        if (!is_formula(kind, param, keys))
+            continue;
+
+        keys_fault(keys, param->name, "'%s' is a formula; use a fixed value.  " EXTENSION_ADVICE,
+                   keys_value(keys, param->name));
+        if (param->fallback)
+            keys_remove(keys, param->name);
+    }
+}
+
 static void *config_make(const PartSource *source, Faults *faults)
 {
     const Variant *variant = source->variant;
@@ -109,6 +140,7 @@ static void *config_make(const PartSource *source, Faults *faults)
     if (source->call) {
         call_fill(source, keys, config);
     } else {
+        formulas_refuse(variant, keys);
         params_fill(variant->params, keys, config);
         defaults_apply(source->supplied, keys, config);
     }

@@ -106,7 +106,7 @@ static bool is_idle(const Scenario *scenario)
     if (scenario->workloads->len || scenario->models->len || !scenario->overlay.config || !scenario->protocol.config)
         return false;
     return !scenario_overlay(scenario)->live && !scenario->overlay_settings.detector.kind &&
-           !registry_is_added(scenario->protocol.variant) && !((const Protocol *)scenario->protocol.variant)->detects &&
+           !registry_has_own_code(scenario->protocol.variant) && !((const Protocol *)scenario->protocol.variant)->detects &&
            !part_has_trait(scenario, &scenario->protocol, TRAIT_TAKES_NO_WORKLOAD);
 }
 

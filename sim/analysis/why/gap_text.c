@@ -65,7 +65,7 @@ static char *limit_of_protocol(const Scenario *scenario, const GapCounts *gaps)
     }
 
     /* A plug-in need not declare that it catches up. */
-    if (registry_is_added(scenario->protocol.variant) || !(gaps->open[GAP_NOT_STORED] + gaps->open[GAP_NOT_SENT]))
+    if (registry_has_own_code(scenario->protocol.variant) || !(gaps->open[GAP_NOT_STORED] + gaps->open[GAP_NOT_SENT]))
         return NULL;
 
     static const char finding[] = "a restarted node does not ask for older publications.";

@@ -20,6 +20,7 @@ enum { REQUEST_BYTES = 20, REQUEST_ENTRY_BYTES = 4 };
 typedef struct {
     double fanout;
     bool distinct;
+    bool has_rules; /* of a plug-in */
     int mode, infect, clock;
     Distribution interval;
     uint32_t rounds, keep, hop_limit;

@@ -6,6 +6,7 @@
  * its own health (Lifeguard), and gives its next probes more time. */
 #include "core/memory.h"
 #include "core/participants.h"
+#include "protocol/built_in.h"
 #include "protocol/memberlist/memberlist.h"
 
 static Prober *prober_of(Node *self)

@@ -6,7 +6,9 @@
 
 /* One announcement in a message with a list of them. */
 typedef struct {
-    uint32_t publication, hops;
+    uint32_t publication;
+    uint16_t hops;
+    uint16_t is_marked; /* 1 if it follows a side copy (plumtree/extension.c) */
 } Announcement;
 
 /* All zero: there are none. */

@@ -5,10 +5,10 @@
 """
 from ._core import Publication, Timer
 from ._figures import figures
-from .gossipsub import GossipSub
+from .extension import Flood, Gossip, GossipSub, Plumtree, Tree
 from .overlay import Graph, Overlay
 from .protocol import Duration, Protocol, Rate, Share, Size
 from .results import Error, choose, load, run
 
-__all__ = ["Duration", "Error", "GossipSub", "Graph", "Overlay", "Protocol", "Publication", "Rate", "Share", "Size",
-           "Timer", "choose", "figures", "load", "run"]
+__all__ = ["Duration", "Error", "Flood", "Gossip", "GossipSub", "Graph", "Overlay", "Plumtree", "Protocol",
+           "Publication", "Rate", "Share", "Size", "Timer", "Tree", "choose", "figures", "load", "run"]

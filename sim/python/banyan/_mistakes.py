@@ -8,12 +8,12 @@ import types
 from typing import Any
 
 from ._source import BASES, OURS, Mistake, Source, owner_of
-from .gossipsub import GossipSub
+from .extension import Extension
 
 # The methods that Banyan calls, and what else people call them.
 HOOKS = {
     "protocol": ("start", "publish", "receive", "neighbor_up", "neighbor_down", "at_end"),
-    "gossipsub": ("start", "forward", "duplicate", "receive", "neighbor_up", "neighbor_down", "at_end"),
+    "extension": ("start", "forward", "duplicate", "receive", "neighbor_up", "neighbor_down", "at_end"),
     "overlay": ("start", "receive", "unreachable", "at_end"),
     "graph": ("links",),
 }
@@ -56,7 +56,7 @@ def misspelt(role: str, source: Source) -> dict[str, str]:
     found = {}
     for base in kind.__mro__:
         for name, value in vars(base).items():
-            is_known = hasattr(BASES.get(role, GossipSub), name) or name in HOOKS[role]
+            is_known = hasattr(BASES.get(role, Extension), name) or name in HOOKS[role]
             if base in OURS or not isinstance(value, types.FunctionType) or is_known or source.mentions(name):
                 continue
             import difflib

@@ -74,7 +74,7 @@ bool follows_overlay(const Variant *protocol);
 
 static inline bool is_built_in(const Variant *kind)
 {
-    return kind && !registry_is_added(kind);
+    return kind && !registry_has_own_code(kind);
 }
 
 static inline bool is_section(const Section *section, const char *kind)

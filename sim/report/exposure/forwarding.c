@@ -2,6 +2,7 @@
 /* Whether the random choices of a protocol can stop a publication beside its source (docs/details/statistics.md). */
 #include <math.h>
 
+#include "protocol/extensible.h"
 #include "report/exposure/chance.h"
 #include "report/exposure/drawn_values.h"
 #include "report/exposure/written.h"
@@ -94,7 +95,7 @@ Forwarding forwarding_of_setting(const Ini *setting, const Variant *overlay)
     bool is_by_site = false;
     (void)parse_bool(written_or_default(settings_section(setting, "overlay"), "by-site"), &is_by_site, NULL);
 
-    Relays relays = { .kind = written_kind(protocol),
+    Relays relays = { .kind = extension_base(written_kind(protocol)),
                       .protocol = protocol,
                       .has_sites = written_value(settings_section(setting, "network"), "sites") != NULL,
                       .is_complete = kind_trait_row(overlay, TRAIT_ALL_LINKED) && !is_by_site,

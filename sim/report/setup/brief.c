@@ -6,7 +6,9 @@
 #include <string.h>
 
 #include "core/declared.h"
+#include "protocol/extensible.h"
 #include "report/exposure/drawn_values.h"
+#include "report/exposure/written.h"
 #include "report/judge/result_warnings.h"
 #include "report/judge/store_limit.h"
 #include "report/setup/setup_private.h"
@@ -73,12 +75,13 @@ static bool tells_idle_limit(const Description *setup, guint variant, const Phra
            !store_was_too_small(setup, param);
 }
 
+/* The own keys of an extension are all that sets it apart from its base, so they stay. */
 static bool tells_plugin_default(const Description *setup, guint variant, const Phrase *phrase)
 {
     const Ini *settings = settings_of_variant(setup->samples, variant);
     const Section *section = settings_section(settings, phrase->section);
     return section && !section_entry(section, phrase->keys) && setting_param(settings, section, phrase->keys, true) &&
-           !setting_param(settings, section, phrase->keys, false);
+           !setting_param(settings, section, phrase->keys, false) && !kind_is_extension(written_kind(section));
 }
 
 /* A caption has the kinds, the phrases with a terse form, and what the scenario has written.  A single overlay has

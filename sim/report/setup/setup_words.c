@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "core/phrase.h"
-#include "protocol/gossipsub/extension.h"
+#include "protocol/extensible.h"
 #include "registry.h"
 #include "registry/plugins.h"
 #include "report/setup/setup_private.h"

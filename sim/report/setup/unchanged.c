@@ -23,7 +23,7 @@ static char *unwritten_text(const Description *own, const Ini *settings, const S
     if (section && (g_str_equal(section->kind, "nodes") || g_str_equal(section->kind, "link")))
         return g_strdup_printf("no special \"%s\" for the %s \"%s\"", key, section->kind, section->name);
 
-    bool is_known = section && setting_param(settings, section, key, false);
+    bool is_known = section && setting_param(settings, section, key, true);
     const char *usual = is_known ? setting_default(settings, section, key) : NULL;
     if (!usual || !*usual)
         return g_strdup_printf("\"%s\" is not set", key);

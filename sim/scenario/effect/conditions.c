@@ -7,6 +7,7 @@
 #include "core/arrivals.h"
 #include "core/condition.h"
 #include "core/duration.h"
+#include "protocol/extensible.h"
 #include "registry.h"
 #include "scenario/effect/effects.h"
 #include "scenario/sets/sets.h"
@@ -222,7 +223,7 @@ static bool setting_meets(const Subject *subject, Setting setting, const char *k
     bool equal = g_str_has_prefix(test, "= "), is_kind = subject->part && strcmp(key, "kind") == 0;
     g_autofree char *word = NULL;
     if (is_kind)
-        word = g_strdup(subject->part->variant->name);
+        word = g_strdup(extension_base(subject->part->variant)->name);
     else if (setting.param)
         word = word_of(setting);
 

@@ -4,6 +4,7 @@
 
 #include "core/suggest.h"
 #include "core/synonym.h"
+#include "protocol/extensible.h"
 #include "registry/plugins.h"
 #include "scenario/hint/hint.h"
 #include "scenario/normalize.h"
@@ -322,9 +323,11 @@ char *unknown_key_text(const Ini *file, const Vocabulary *outer, const Entry *en
 
     bool settled = hint.advice || (hint.key && !hint.section && !hint.misspelled);
     g_autofree char *others = settled ? g_strdup("") : other_kinds_with(&words, word);
-    if (hint.section)
-        return g_strdup_printf("unknown key of '%s'%s%s", words.variant->name, others, remedy);
-    return g_strdup_printf("unknown key of '%s'%s%s", words.variant->name, remedy, others);
+    g_autofree char *text = g_strdup_printf("unknown key of '%s'%s%s", words.variant->name,
+                                            hint.section ? others : remedy, hint.section ? remedy : others);
+    if (advice || !extensible_of(words.variant))
+        return g_steal_pointer(&text);
+    return g_strconcat(text, g_str_has_suffix(text, "?") ? "  " : ".  ", EXTENSION_ADVICE, NULL);
 }
 
 char *implied_kind_text(const Ini *file, const Vocabulary *words, const char *key)

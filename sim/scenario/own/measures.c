@@ -3,6 +3,7 @@
  * named quantity of which a protocol or a dynamic overlay records samples. */
 #include <string.h>
 
+#include "protocol/extensible.h"
 #include "registry/plugins.h"
 #include "scenario/metrics.h"
 #include "scenario/own/own.h"
@@ -137,7 +138,9 @@ void fits_measures(const Making *making)
     const LiveOverlay *live = overlay ? overlay->live : NULL;
 
     /* Built-in protocols use at_end() only for notes, which runs on sockets do not give. */
-    bool needs_at_end = protocol && protocol->at_end && registry_is_added(&protocol->variant);
+    const Variant *kind = making->scenario->protocol.variant;
+    const Protocol *own = kind_is_extension(kind) ? (const Protocol *)kind : protocol;
+    bool needs_at_end = protocol && own->at_end && registry_is_added(kind);
     bool in_protocol = protocol && (protocol->measures || needs_at_end);
     bool in_overlay = live && (live->measures || live->counters || live->at_end);
     if (!protocol || (!in_protocol && !in_overlay))

@@ -286,7 +286,7 @@ void counters_follow_plots(const Plan *plan)
         Scenario *scenario = *s;
         const Protocol *protocol = scenario_protocol(scenario);
         scenario->record.series_metrics = over_time;
-        if (!protocol || !protocol->counters || registry_is_added(scenario->protocol.variant))
+        if (!protocol || !protocol->counters || registry_has_own_code(scenario->protocol.variant))
             continue;
 
         g_autoptr(GHashTable) drawn = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);

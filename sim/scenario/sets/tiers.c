@@ -5,6 +5,8 @@
 #include <string.h>
 
 #include "core/compare.h"
+#include "protocol/extensible.h"
+#include "registry/plugins.h"
 #include "scenario/effect/effects.h"
 #include "scenario/groups.h"
 #include "scenario/node_names.h"
@@ -252,6 +254,14 @@ static void check_extent(const Making *making, const Part *part, const Keys *key
                       "overlay", "'%s' needs all nodes on its overlay; use overlay = all in [group]", name);
 }
 
+bool clients_may_relay(const Scenario *scenario)
+{
+    const Variant *protocol = scenario->protocol.variant;
+    return core_key(scenario->overlay.variant) && registry_is_added(extension_base(protocol)) && !core_key(protocol) &&
+           !protocol_has_trait_everywhere(scenario, TRAIT_SPARES_LEAVES) &&
+           !protocol_has_trait_everywhere(scenario, TRAIT_SOURCE_SENDS_ALL);
+}
+
 /* A protocol with a core of its own keeps the clients from relaying if both cores are the same. */
 static void check_protocol(const Making *making, const Keys *overlay, const Keys *protocol)
 {
@@ -268,7 +278,7 @@ static void check_protocol(const Making *making, const Keys *overlay, const Keys
         return;
     }
 
-    if (protocol_has_trait_everywhere(scenario, TRAIT_SPARES_LEAVES) ||
+    if (clients_may_relay(scenario) || protocol_has_trait_everywhere(scenario, TRAIT_SPARES_LEAVES) ||
         protocol_has_trait_everywhere(scenario, TRAIT_SOURCE_SENDS_ALL))
         return;
     g_autofree char *able = protocols_with_trait(TRAIT_SPARES_LEAVES);

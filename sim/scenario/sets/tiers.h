@@ -21,7 +21,10 @@ Tier tier_named(const Ini *setting, const char *name);
 /* Adds the sets of the tiers.  Call it when the number of nodes is known. */
 void making_tiers(Making *making);
 
-/* Checks the core, and that clients cannot relay. */
+/* True if the overlay has a core, and the protocol is a plug-in that does not promise to spare the clients. */
+bool clients_may_relay(const Scenario *scenario);
+
+/* Checks the core, and that the clients of a built-in protocol cannot relay. */
 void fits_tiers(const Making *making);
 
 /* Returns the `size` nodes that a count selects, in ascending order; free them.  The sites take turns, each with its

@@ -3,6 +3,7 @@
 
 #include "core/error.h"
 #include "protocol/built_in.h"
+#include "protocol/roles.h"
 #include "scenario/effect/effects.h"
 #include "scenario/sets/tiers.h"
 #include "world/features/sets.h"
@@ -73,6 +74,12 @@ bool node_is_client(const Node *self)
 {
     const uint64_t *is_client = self->world->is_client;
     return G_UNLIKELY(is_client != NULL) && bit_get(is_client, self->id);
+}
+
+bool node_in_core(const Node *self, NodeId node)
+{
+    const World *world = self->world;
+    return node < world->nodes && !(world->is_client && bit_get(world->is_client, node));
 }
 
 /* ---- the overlay ---- */

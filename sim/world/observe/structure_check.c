@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "world/observe/structure_check.h"
 
+#include "protocol/extensible.h"
 #include "protocol/fail.h"
 #include "protocol/structure.h"
 #include "world/shard.h"
@@ -18,7 +19,7 @@ void structure_rules_add(const Variant *kind, const StructureRules *const *rules
 /* Returns NULL if the protocol has no rules. */
 static const StructureRules *rules_of(const Scenario *scenario)
 {
-    return g_hash_table_lookup(rules_by_kind, scenario->protocol.variant);
+    return g_hash_table_lookup(rules_by_kind, extension_base(scenario->protocol.variant));
 }
 
 static const Protocol *unchecked(const Node *self)

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Builds plug-ins that extend GossipSub, and runs them."""
+"""Builds plug-ins that extend a built-in protocol, and runs them."""
 import os
 import subprocess
 import textwrap
@@ -20,9 +20,9 @@ def compiled(source):
     return library
 
 
-def subclass(body):
+def subclass(body, base="GossipSub"):
     """Write the class Mine; its body begins in line 3."""
-    return write("mine.py", "import banyan\nclass Mine(banyan.GossipSub):\n" +
+    return write("mine.py", f"import banyan\nclass Mine(banyan.{base}):\n" +
                  textwrap.indent(textwrap.dedent(body).strip("\n"), "    ") + "\n")
 
 

@@ -59,5 +59,5 @@ static void receive(Node *self, NodeId from, const Message *message) {}
 static const Protocol mine = { .variant = { .name = "mine" }, .publish = publish, .receive = receive };
 const Protocol *const banyan_protocols[] = { &mine, NULL };
 """))
-says(2, "add EXTENDS_GOSSIPSUB", "another protocol cannot push", "run", CHAIN, "-j1", "--fresh", "--plugin", plain)
+says(2, "add EXTENDS below", "another protocol cannot push", "run", CHAIN, "-j1", "--fresh", "--plugin", plain)
 end()

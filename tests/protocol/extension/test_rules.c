@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* GossipSub calls the rules of an extension. */
-#include "protocol/gossipsub/extension.h"
+#include "protocol/extensible.h"
+#include "protocol/gossipsub.h"
 #include "run_text.h"
 
 enum { DUPLICATES_SEEN };

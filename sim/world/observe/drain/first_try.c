@@ -4,7 +4,7 @@
 #include <math.h>
 
 #include "core/defaults.h"
-#include "protocol/gossipsub/extension.h"
+#include "protocol/extensible.h"
 #include "registry/plugins.h"
 #include "scenario/defaults/defaults.h"
 #include "scenario/effect/effects.h"

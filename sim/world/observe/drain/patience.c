@@ -86,7 +86,7 @@ SimTime repair_patience(const World *world)
 SimTime catch_up_patience(const World *world)
 {
     const Scenario *scenario = world->scenario;
-    if (protocol_has_trait(scenario, TRAIT_CATCHES_UP) || registry_is_added(scenario->protocol.variant))
+    if (protocol_has_trait(scenario, TRAIT_CATCHES_UP) || registry_has_own_code(scenario->protocol.variant))
         return repair_patience(world);
     return patience_for(slowest_of_protocol(scenario, is_wait_or_period));
 }
@@ -118,7 +118,7 @@ bool tree_fetches_from_new_parents(const Scenario *scenario)
 {
     return condition_holds(&(Subject){ .scenario = scenario },
                            "protocol.kind = tree and protocol.repair != none and protocol.recover = yes") &&
-           !registry_is_added(scenario->protocol.variant);
+           !registry_has_own_code(scenario->protocol.variant);
 }
 
 SimTime orphans_patience(World *world)

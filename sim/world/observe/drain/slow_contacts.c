@@ -6,6 +6,7 @@
 #include "graph/edges.h"
 #include "protocol/built_in.h"
 #include "protocol/contacts.h"
+#include "protocol/extensible.h"
 #include "scenario/effect/effects.h"
 #include "world/availability.h"
 #include "world/kept.h"
@@ -57,7 +58,7 @@ static const ContactRules *rules_of(const World *world)
 {
     static const ContactRules *const all[] = { &gossip_contact_rules, &rumour_contact_rules, &tree_mesh_contact_rules };
     for (size_t i = 0; i < G_N_ELEMENTS(all); i++)
-        if (&all[i]->protocol->variant == world->scenario->protocol.variant)
+        if (&all[i]->protocol->variant == extension_acts_as(world->scenario->protocol.variant))
             return all[i];
     return NULL;
 }

@@ -1,13 +1,15 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* The class banyan._core.Router: what only a subclass of banyan.GossipSub may call, and the rules that call it. */
-#include "python/gossipsub.h"
+/* The classes banyan._core.Router and MeshRouter: what only a subclass of a built-in protocol may call, and the rules
+ * that call it. */
+#include "python/extension.h"
 
 #include <math.h>
 
+#include "protocol/gossipsub.h"
 #include "python/methods.h"
 #include "python/watch.h"
 
-static const GossipSubAccess *built_in;
+static const ExtensionAccess *built_in;
 
 /* ---- methods ---- */
 
@@ -20,12 +22,14 @@ static PyObject *send_publication(PyObject *self, PyObject *const *found, bool a
     if (G_UNLIKELY(turn.is_last))
         return turn_ignore_send();
     if (((PyPublication *)found[1])->is_new)
-        return PyErr_Format(PyExc_ValueError, "GossipSub does not have this new publication yet; send it in forward()");
+        return PyErr_Format(PyExc_ValueError, "%s does not have this new publication yet; send it in forward()",
+                            turn.run->definition->base->title);
     if ((!announces && !watch_copy(to, message.publication)) || !watch_send())
         return NULL;
 
     g_autoptr(GError) error = NULL;
-    bool sent = built_in->send(turn.node, to, message.publication, announces, &error);
+    message.word = ((PyPublication *)found[1])->word;
+    bool sent = built_in->send(turn.node, to, &message, announces, &error);
     return error ? PyErr_Format(PyExc_ValueError, "%s", error->message) : PyBool_FromLong(sent);
 }
 
@@ -65,23 +69,36 @@ static PyObject *py_in_mesh(FAST_ARGUMENTS)
 
 static PyObject *py_deliver(PyObject *self, PyObject *publication)
 {
-    return PyErr_Format(PyExc_TypeError, "GossipSub delivers each publication itself; remove this call");
+    if (!is_turn_of(self))
+        return NULL;
+    return PyErr_Format(PyExc_TypeError, "%s delivers each publication itself; remove this call",
+                        turn.run->definition->base->title);
 }
 
 /* The argument is the index of an inherited key. */
 static PyObject *py__inherited(PyObject *self, PyObject *argument)
 {
-    long long index, count = 0;
-    while (built_in->params[count].type)
-        count++;
-    if (!is_turn_of(self) || !read_whole(argument, "the index of a key", count - 1, &index))
+    if (!is_turn_of(self))
         return NULL;
 
-    const Param *key = &built_in->params[index];
+    const Param *params = turn.run->definition->base->protocol->variant.params;
+    long long index, count = 0;
+    while (params[count].type)
+        count++;
+    if (!read_whole(argument, "the index of a key", count - 1, &index))
+        return NULL;
+
+    const Param *key = &params[index];
     if (key->type == PARAM_NODES)
         return PyErr_Format(PyExc_AttributeError, "the list of nodes in '%s' cannot be read", key->name);
 
-    double number = gossipsub_key(turn.node, key->name);
+    double number = extension_key(turn.node, key->name);
+    if (key->type == PARAM_COUNT && key->choices && *key->choices == '|') { /* the highest numbers stand for words */
+        g_auto(GStrv) words = g_strsplit(key->choices + 1, "|", -1);
+        uint32_t word = isnan(number) ? 0 : PARAM_NO_COUNT - (uint32_t)number;
+        if (word < g_strv_length(words))
+            return PyUnicode_FromString(words[word]);
+    }
     if (isnan(number))
         Py_RETURN_NONE;
 
@@ -103,16 +120,21 @@ static PyObject *py__inherited(PyObject *self, PyObject *argument)
     }
 }
 
-static PyMethodDef methods[] = {
-    METHOD(push, KEYWORDS),  METHOD(announce, KEYWORDS), METHOD(in_mesh, KEYWORDS),
-    METHOD(deliver, METH_O), METHOD(_inherited, METH_O), { 0 },
-};
+static PyMethodDef methods[] = { METHOD(push, KEYWORDS), METHOD(deliver, METH_O), METHOD(_inherited, METH_O), { 0 } };
+static PyMethodDef mesh_methods[] = { METHOD(announce, KEYWORDS), METHOD(in_mesh, KEYWORDS), { 0 } };
 
 PyTypeObject router_type = {
     PyVarObject_HEAD_INIT(NULL, 0).tp_name = "banyan.Router",
     .tp_base = &node_type,
     .tp_flags = Py_TPFLAGS_DEFAULT | Py_TPFLAGS_BASETYPE,
     .tp_methods = methods,
+};
+
+PyTypeObject mesh_router_type = {
+    PyVarObject_HEAD_INIT(NULL, 0).tp_name = "banyan.MeshRouter",
+    .tp_base = &router_type,
+    .tp_flags = Py_TPFLAGS_DEFAULT | Py_TPFLAGS_BASETYPE,
+    .tp_methods = mesh_methods,
 };
 
 /* ---- rules ---- */
@@ -172,25 +194,40 @@ static void duplicate(Node *self, const Message *message, NodeId from)
 
 /* ---- loading ---- */
 
-bool router_prepare(const GossipSubAccess *access)
+bool router_prepare(const ExtensionAccess *access)
 {
     if (built_in)
         return true;
     built_in = access;
 
-    for (Py_ssize_t i = 0; access->params[i].type; i++) {
-        const Param *key = &access->params[i];
-        PyObject *result = PyObject_CallMethod(loader, "inherit_key", "sn", key->name, i);
-        if (!result)
-            return false;
-        Py_DECREF(result);
+    const Extensible *base;
+    for (unsigned b = 0; (base = access->base_at(b)); b++) {
+        const Variant *kind = &base->protocol->variant;
+        for (Py_ssize_t i = 0; kind->params[i].type; i++) {
+            PyObject *result = PyObject_CallMethod(loader, "inherit_key", "ssn", kind->name, kind->params[i].name, i);
+            if (!result)
+                return false;
+            Py_DECREF(result);
+        }
     }
     return true;
 }
 
-void router_define(Protocol *protocol, bool forwards, bool sees_duplicates)
+void router_define(UserClass *definition, const ClassOverrides *overrides)
 {
-    GossipSubRules rules = { .forward = forwards ? forward : NULL, .duplicate = sees_duplicates ? duplicate : NULL };
+    for (unsigned b = 0; !definition->base; b++)
+        if (g_str_equal(built_in->base_at(b)->protocol->variant.name, overrides->base))
+            definition->base = built_in->base_at(b);
+
+    /* Without hooks, no node needs an object, and a run needs no interpreter. */
+    Protocol *protocol = &definition->protocol;
     protocol->publish = NULL;
-    built_in->extend(protocol, &rules);
+    if (!overrides->has_hooks)
+        *protocol =
+            (Protocol){ .variant = protocol->variant, .counters = protocol->counters, .measures = protocol->measures };
+
+    ExtensionRules rules = { .forward = overrides->forwards ? forward : NULL,
+                             .duplicate = overrides->sees_duplicates ? duplicate : NULL,
+                             .pushes_anywhere = overrides->pushes_anywhere };
+    built_in->declare(protocol, overrides->base, &rules);
 }
