@@ -32,6 +32,8 @@ typedef struct Ending {
     SimTime search_time;   /* for which orphans may still search for a parent after the last delivery (patience.h) */
     bool goes_on;          /* members that stayed up were reached in the second half of the drain */
     bool misses_are_final; /* no longer try can deliver more (quiescence.h) */
+    bool plugin_is_silent; /* a plug-in has fallen silent, but may have timers that it does not declare */
+    bool hides_churn;      /* failures after the end, which this try has not planned, will lengthen `patient_drain` */
     bool awaits_contacts;  /* later random contacts would reach members that lack a publication (slow_contacts.h) */
     bool fails_idle;       /* failures after the last delivery may have changed the cost, or who stayed up */
     bool awaits_restarts;  /* members lack publications that a node may fetch when it restarts after the end */

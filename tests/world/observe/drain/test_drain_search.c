@@ -14,6 +14,8 @@
 #define COSTS(seconds) .cost_drain = (SIM_S * (seconds))
 #define RETURNS(seconds) .return_drain = (SIM_S * (seconds))
 #define DISTORTED .fails_idle = true, .cost = 2.2
+#define SILENT .plugin_is_silent = true
+#define SILENT_IN_CHURN SILENT, .hides_churn = true
 #define MORE .delivered = 1
 #define TOO_LARGE .events = 20000001
 #define UNSURE REMARK_NOTE "drain"
@@ -221,6 +223,26 @@ static void another_try_replaces_the_first(void)
     check(rows, G_N_ELEMENTS(rows));
 }
 
+static void a_silent_plugin_is_waited_for_once(void)
+{
+    static const Row rows[] = {
+        { "40 600", 40, .reports = { { SILENT_IN_CHURN, WAITS(300) } } },
+        { "40 1280", 40, .reports = { { SILENT, IN_FLIGHT, WAITS(1000) } } },
+        { "40 300", 40, .reports = { { SILENT, WAITS(300) } } },
+        { "40 300", 40, .reports = { { .hides_churn = true, WAITS(300) } } },
+        { "40 300", 300, .reports = { { SILENT_IN_CHURN, WAITS(300), COSTS(50) } } },
+        { "40 300 40", 40, { { SILENT_IN_CHURN, WAITS(300) } }, .uncounted = 1, .has_trace = true },
+
+        /* In these, the search ends as it would have without the second try. */
+        { "40 600 300", 300, { { SILENT_IN_CHURN, WAITS(300) }, { MORE }, { MORE } }, .uncounted = 1 },
+        { "40 600 300", 600, .reports = { { SILENT_IN_CHURN, WAITS(300) }, { MORE }, { WAITS(500) } } },
+        { "40 600 300", 40, { { SILENT_IN_CHURN, WAITS(300) }, { .filled = 1 } }, .uncounted = 1 },
+        { "40 600 300 700", 40, { { SILENT_IN_CHURN, WAITS(300) }, { WAITS(700) }, { WAITS(700) } }, .uncounted = 1 },
+        { "40 600 300", 40, { { SILENT_IN_CHURN, WAITS(300) } }, .uncounted = 1, .failing = 2 },
+    };
+    check(rows, G_N_ELEMENTS(rows));
+}
+
 #define CASE(name) g_test_add_func("/drain-search/" #name, name)
 
 int main(int argc, char **argv)
@@ -229,6 +251,7 @@ int main(int argc, char **argv)
     g_test_set_nonfatal_assertions();
     CASE(the_drain_doubles_while_publications_spread);
     CASE(a_run_waits_for_timers_and_costs);
+    CASE(a_silent_plugin_is_waited_for_once);
     CASE(limits_and_errors_end_the_search);
     CASE(at_most_ten_longer_tries_follow);
     CASE(failures_in_the_idle_time_cut_the_drain);
