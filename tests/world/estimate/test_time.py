@@ -95,6 +95,21 @@ for name, scenario, measured in [
 megabytes = re.search(r"Memory +about (\d+) MB", text("check", write("s.ini", ROUTERS + LARGE)))
 check(megabytes and int(megabytes[1]) < 75, "a sparse overlay needs few paths between routers", megabytes)
 
+# 500 node sets need 131 MB, and 0.9 s.
+write("hosts.csv", "name,site\n" + "".join(f"h{i},s{i % 500}\n" for i in range(1000)))
+SETS = (f"{NETWORK}[overlay]\nkind = kary-tree\narity = 2\nnode-table = hosts.csv\n[nodes site]\n"
+        f"members = each(column(site))\n{FLOOD.replace('= 20', '= 200', 1)}{CRASH}")
+megabytes = re.search(r"Memory +about (\d+) MB", text("check", write("s.ini", SETS)))
+check(megabytes and 131 / 2 <= int(megabytes[1]) <= 2 * 131, "node sets need memory", megabytes)
+check(0.9 / 2 <= seconds(SETS) <= 2 * 0.9, "and time", seconds(SETS))
+
+write("own.py", "import banyan\nclass Own(banyan.Protocol):\n    name = 'own'\n"
+      "    def publish(self, publication): pass\n    def receive(self, sender, message): pass\n")
+OWN = NETWORK + LARGE.replace("kind = flood", "kind = own")
+check(re.search(r'Time +Banyan cannot know .* "own"', text("check", write("s.ini", OWN), "--plugin", "own.py")),
+      "the time of a plug-in is not promised")
+check(seconds(NETWORK + LARGE, "--plugin", "own.py") > 0, "unless no run uses it")
+
 # A closed loop takes its plan from a second run without the failures.
 HOSTS = (f"{NETWORK}[overlay]\nnodes = 1000\n{TREE}[workload w]\nkind = publish\npublications = 20000\n"
          "[process a]\nnode = 0\n[process b]\nnode = 1\n")
