@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """`why` and `report` simulate no run twice, and `report` says what it has left out.  A plug-in logs each simulation."""
 import os
+import re
 import subprocess
 from collections import Counter
 from pathlib import Path
@@ -46,6 +47,13 @@ run(scenario(STAR, "fanout = 2"), *PLUGIN)
 once(8, "stored results", "why", "out")
 once(8, "with two workers", "why", "out", "-j", "2")
 once(1, "the story of a node needs no search for causes", "why", "out", "--node", "1")
+
+# In a long stream, all runs miss equally many deliveries.  Twice the fanout serves 2 more of 39 leaves.
+LONG = "--set=overlay.nodes=40", "--set=workload.w.interval=1 ms"
+file = scenario(STAR, "fanout = 2")
+once(4 + 3, "a change that helps a little gets three runs", "why", file, *LONG)
+once(4 + 1, "but only one in a long stream", "why", file, *LONG, "--set=workload.w.publications=30")
+run(scenario(STAR, "fanout = 2"), *PLUGIN)
 
 # An answer that explains the latency also tries the default of each written parameter.
 counts = Counter(simulations("why", "out", "--only", "default:0:2"))
@@ -101,6 +109,12 @@ equal((len(done), len(set(done))), (7 + 2, 7), "a report: the figure and the rep
 page = Path("out/report.html").read_text()
 check(all(f"node {node} was down" in page for node in (6, 3, 1)) and 'data-name="why"' in page and
       "this report leaves out" not in page, "and it has all reasons, and the figure")
+
+run(scenario(CHAIN, CRASH + "nodes = 6\n", "replications = 1\nsettle = 0 s"), *PLUGIN,
+    "--set=workload.w.publications=20000", "--set=workload.w.interval=1 ms")
+equal(len(simulations("report", "out")), 2, "in a long stream, the replay also gives the example")
+check(re.search(r"For example, [^<]* node [67] missed publication \d+[^<]* node 6 was down",
+                Path("out/report.html").read_text()), "which names the cause")
 
 # One flood over 2,100 complete nodes has over 4 million events.
 run(write("large.ini", f"[scenario]\nreplications = 1\n{NETWORK}[overlay]\nkind = complete\nnodes = 2100\n"
