@@ -11,6 +11,7 @@ static SimTime clock_now, clock_backlog;
 static int held;
 static GString *log_of_sent;
 
+#undef node_after
 #undef node_now
 #define node_now(self) clock_now
 #define node_send_backlog(self, to) clock_backlog
