@@ -3,7 +3,8 @@
 import re
 
 PHRASE = re.compile(r"\S+(?: \S+)*")
-SUBHEADING = re.compile(r"[^\s:]+(?: [^\s:]+)*: \d\S*(?: \S+)*")    # swept values above their rows
+SUBHEADING = re.compile(r"(?:[^\s:]+(?: [^\s:]+)*: \d\S*|case:)(?: \S+)*")    # swept values above their rows
+JOINED_INTERVAL = re.compile(r"(\S+) +\((\S+ to \S+|in all runs|exact)\)")
 
 
 def words(screen):
@@ -53,6 +54,20 @@ def heading_of(span, lines):
     return re.sub(r"(?<=[a-z])- ", "", " ".join(pieces)).replace(" :", ":")
 
 
+def with_interval_columns(rows):
+    """Gives the intervals that share the cells of their values a column of their own."""
+    joined = {name for row in rows for name, cell in row.items()
+              if JOINED_INTERVAL.fullmatch(cell) and "difference" not in name}
+    apart = [{} for _ in rows]
+    for row, cells in zip(rows, apart):
+        for name, cell in row.items():
+            found = JOINED_INTERVAL.fullmatch(cell) if name in joined else None
+            cells[name] = found[1] if found else cell
+            if name in joined:
+                cells[f"{name}: interval"] = found[2].replace("in all", "same in all") if found else ""
+    return apart
+
+
 def rows_of(block):
     """Returns a dictionary for each line of a table; [] if the block is no table."""
     lines = block.splitlines()
@@ -64,8 +79,9 @@ def rows_of(block):
     first = rules[1] if rules[1:] and not lines[rules[1] + 1].startswith("total") else rules[0]
     head, body = lines[:first], [line for line in lines[first:] if not line.startswith("─")]
     body = [line for line in body if not SUBHEADING.fullmatch(line)]
-    spans = column_spans(head[-1:] + body)
-    return [{heading_of(span, head): line[span[0]:span[1] + 1].strip() for span in spans} for line in body]
+    spans = column_spans(head[-1:] + [JOINED_INTERVAL.sub(lambda found: "x" * len(found[0]), line) for line in body])
+    return with_interval_columns(
+        [{heading_of(span, head): line[span[0]:span[1] + 1].strip() for span in spans} for line in body])
 
 
 def with_whole_labels(rows, labels, first_part):

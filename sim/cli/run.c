@@ -21,7 +21,7 @@ static const GOptionEntry options[] = {
     { "output", 'o', 0, G_OPTION_ARG_FILENAME, &directory,
       "directory for the results (default: results/<scenario>)", "DIR" },
     PRINT_OPTIONS(order),
-    { "details", 0, 0, G_OPTION_ARG_NONE, &order.details, "also print the tables that `answer` in [scenario] replaces",
+    { "details", 0, 0, G_OPTION_ARG_NONE, &order.details, "also print the columns and tables that the summary leaves out",
       NULL },
     { "fresh", 0, 0, G_OPTION_ARG_NONE, &fresh,
       "delete the stored results of this file, and their traces and unedited figures and reports", NULL },

@@ -41,28 +41,6 @@ static GArray *shown_variants(Samples *samples, const PlotAsk *ask)
     return plot_variants_of(samples, &selection);
 }
 
-/* Appends a text in the notation of the format, between `before` and `after`. */
-static void append_as(GString *out, TableStyle style, const char *before, const char *text, const char *after)
-{
-    if (!*text)
-        return;
-
-    g_autofree char *clean = font_printable(text);
-    g_autofree char *escaped = style == TABLE_LATEX ? table_markup(clean, style) : table_escape(clean, style);
-    g_string_append_printf(out, "%s%s%s%s", out->len ? " " : "", before, style == TABLE_PLAIN ? clean : escaped, after);
-}
-
-static void append_definition(GString *out, TableStyle style, const VariantDefinition *definition)
-{
-    if (definition->label && style == TABLE_LATEX)
-        append_as(out, style, "\\emph{", definition->label, "}:");
-    else if (definition->label && style == TABLE_MARKDOWN)
-        append_as(out, style, "*", definition->label, "*:");
-    else if (definition->label)
-        append_as(out, style, "", definition->label, ":");
-    append_as(out, style, "", definition->text, ".");
-}
-
 PlotCaption *plot_caption(Samples *samples, const PlotAsk *ask, const PlotSheet *sheet)
 {
     g_autoptr(GArray) shown = shown_variants(samples, ask);
@@ -70,7 +48,6 @@ PlotCaption *plot_caption(Samples *samples, const PlotAsk *ask, const PlotSheet 
 
     PlotCaption *caption = g_new(PlotCaption, 1);
     caption->subject = subject_of(ask, sheet);
-    caption->definitions = shown && ask->make != plot_sequence ? setup_definitions(samples, shown) : NULL;
     caption->conditions = g_string_new("");
     add_statistics(caption->conditions, sheet);
     add(caption->conditions, setup);
@@ -81,19 +58,17 @@ PlotCaption *plot_caption(Samples *samples, const PlotAsk *ask, const PlotSheet 
 void plot_caption_free(PlotCaption *caption)
 {
     g_string_free(caption->subject, TRUE);
-    g_clear_pointer(&caption->definitions, g_array_unref);
     g_string_free(caption->conditions, TRUE);
     g_free(caption);
 }
 
 char *plot_caption_text(const PlotCaption *caption, TableStyle style)
 {
-    GString *out = g_string_new("");
-    append_as(out, style, "", caption->subject->str, "");
-    for (guint i = 0; caption->definitions && i < caption->definitions->len; i++)
-        append_definition(out, style, &g_array_index(caption->definitions, VariantDefinition, i));
-    append_as(out, style, "", caption->conditions->str, "");
-    return g_string_free(out, FALSE);
+    g_autofree char *text =
+        g_strconcat(caption->subject->str, caption->subject->len ? " " : "", caption->conditions->str, NULL);
+    if (style == TABLE_PLAIN)
+        return g_steal_pointer(&text);
+    return style == TABLE_LATEX ? table_markup(text, style) : table_escape(text, style);
 }
 
 ReportCaption *plot_caption_in_report(const PlotAsk *ask, PlotSheet *sheet)

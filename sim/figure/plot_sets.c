@@ -4,6 +4,7 @@
 
 #include "figure/plot_roles.h"
 #include "report/format/measure.h"
+#include "report/stored/account.h"
 #include "report/stored/settings.h"
 #include "report/stored/worst_parts.h"
 #include "scenario/quantity.h"
@@ -90,5 +91,6 @@ char *plot_keep_worst_sets(const Samples *samples, const PlotAsk *ask, const cha
     parts_keep_worst(sets, samples, decisive, most);
 
     g_autofree char *noun = measure_noun(decisive);
-    return g_strdup_printf("The figure shows the %u of %u node sets with the worst %s.", most, count, noun);
+    return g_strdup_printf("The figure shows the %u of %u node sets with the worst %s.", most, count,
+                           account_words(samples, noun));
 }

@@ -43,8 +43,7 @@ static bool write_table(const char *directory, const char *name, const Samples *
 
 bool plot_write_table(const char *directory, const Samples *samples, GError **error)
 {
-    g_autoptr(Summary) summary = summary_new(samples);
-    g_autoptr(Document) table = summary_main_table(summary);
+    g_autoptr(Document) table = summary_main_table(samples);
     return write_table(directory, "summary", samples, table, error);
 }
 

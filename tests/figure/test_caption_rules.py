@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A caption defines the variants, uses the user's labels, gives the size of the failure, and repeats nothing."""
+"""A caption leaves the variants to the set-up, uses the user's labels, gives the size of the failure, and repeats nothing."""
 import shutil
 import sys
 from pathlib import Path
@@ -48,24 +48,17 @@ def lacks(figure, parts, what):
 draw(BASE + CRASH + "at = 4500 ms\n" + VARIANTS + BARS + "[plot one]\nvariants = mesh\n"
      "[plot time]\nx = time\ny = latency_p99_ms\n[plot load]\nx = histogram(load)\n[plot hops]\nx = histogram(hops)\n"
      "[plot own]\nx = hops_mean\ny = delivery_ratio\nx-label = distance\ny-label = reach (%)\n")
-has("p", ["*tree*: up to 2 children per node, no repair.", "mesh*: 4 random neighbors, flooding."],
-    "variants are defined")
-check(r"\emph{tree}: up to 2" in Path("out/plots/p.caption.tex").read_text(encoding="utf-8"), "also in LaTeX")
-check(r"*4 \* mesh*" in Path("out/plots/p.caption.md").read_text(encoding="utf-8"), "a label stays text")
-lacks("one", ["tree"], "a variant that is not drawn is not defined")
+lacks("p", ["children", "neighbors", "The network"], "the variants and the network are left to the set-up")
 lacks("time", [" red", "Each step covers", "99th percentile", "ollow"], "what the figure shows by itself is left out")
 check(caption("own").startswith("Reach versus distance"), "the axes have the user's labels", caption("own"))
 has("load", ["down", "idle", "Bars"], "the load counts nodes that are down, and says so")
 check("idle" in " ".join(texts("load")) and "idle" not in " ".join(texts("hops")), "as does its figure, and no other")
 
-many = "".join(f"[variant v{arity}]\noverlay.arity = {arity}\n" for arity in range(2, 6))
-draw(BASE + many + BARS + "[plot few]\nvariants = v2, v3, v4\n[plot load]\nx = histogram(load)\n")
-has("few", [f"*v{arity}*: up to {arity} children per node" for arity in range(2, 5)], "21 words may define variants")
-lacks("p", ["children"], "28 may not")
+draw(BASE + BARS + "[plot load]\nx = histogram(load)\n")
 lacks("load", ["idle"], "without a failure, no node is called idle")
 
 draw(BASE + "[failure f]\nfraction = 20 %\n[sweep]\nfailure.f.kind = crash, attack\n" + BARS)
-has("p", ["20 % of the nodes, chosen at random", "most neighbors", "a tree"], "a swept kind of failure keeps its size")
+has("p", ["20 % of the nodes, chosen at random", "most neighbors"], "a swept kind of failure keeps its size")
 
 draw(BASE + CRASH +
      "".join(f"[variant v{share}]\nfailure.f.fraction = {share} %\n" for share in (10, 30, 40, 50)) + BARS)
@@ -79,13 +72,13 @@ draw(BASE + OWN_FAILURES + BARS)
 has("p", [f"{count} nodes, chosen at random, crash" for count in (2, 3, 4)], "and each of their own failures")
 
 draw(BASE + "[variant sound]\n[variant lossy]\nnetwork.loss = 12.5 %\n" + BARS)
-has("p", ["loss up to 12.5 %"], "and the loss of one variant")
+has("p", ["Loss up to 12.5 %"], "and the loss of one variant")
 
 draw(BASE.replace("10 ms", "10 ms\nloss = 0 %") + "[variant sound]\n[variant lossy]\nnetwork.loss = 12.5 %\n" + BARS)
-has("p", ["loss up to 12.5 %"], "also if the others have a written one")
+has("p", ["Loss up to 12.5 %"], "also if the others have a written one")
 
 draw(BASE + f"[sweep]\nnetwork.loss = 0 %, {BURSTS}\n" + BARS)
-has("p", ["; loss "], "a model of loss is not hidden by a loss of 0 %")
+has("p", ["Loss varies"], "a model of loss is not hidden by a loss of 0 %")
 
 # The sentence of an attack mentions neither `adaptive` nor `spare`.
 draw(BASE + "[failure f]\nkind = attack\ncount = 3\n[variant a]\n[variant b]\nfailure.f.adaptive = yes\n"
@@ -104,15 +97,13 @@ draw(BASE + "[failure f]\nkind = partition\n[variant a]\nfailure.f.nodes = 1..3\
      "[variant b]\nfailure.f.groups = 4\n[variant c]\nfailure.f.groups = 3\n" + BARS)
 has("p", ["cuts off nodes 1 to 3", "; or a partition splits the network into 3 or 4 parts"],
     "failures that set different keys share no sentence")
-lacks("p", ["*a*"], "variants that differ only in failures need no definition")
 
 draw(BASE + "[failure f]\nkind = loss\n" +
      "".join(f"[variant v{share}]\nfailure.f.loss = {share} %\n" for share in (9, 1, 5)) + BARS)
 has("p", ["loss of 1 %, 5 % or 9 %"], "any number that the variants set is given")
 
 draw(BASE + "[variant a]\n[variant b]\noverlay.arity = 3\nfailure.f.kind = crash\nfailure.f.count = 2\n" + BARS)
-has("p", ["*a*: up to 2 children per node.", "*b*: up to 3 children per node.", "(in b)"],
-    "a failure of one variant does not hide its other differences")
+has("p", ["(in b)"], "a failure of one variant names it")
 
 # A crash of node 1 cuts off its children 3 and 4, and their children 7 to 10.
 draw(BASE + "[failure f]\nkind = crash\nnodes = 1\n[nodes level]\nmembers = 1..2\n"

@@ -33,11 +33,8 @@ draw("[scenario] deadline = 2 s; [network] download = 8 Mbit/s; processing = 1 m
      "[protocol] kind = tree; repair = root; heartbeat = 50 ms; "
      "[variant a] network.upload = 1 Mbit/s; [variant b] network.upload = 2 Mbit/s; protocol.repair = none; "
      f"[plot all] {BARS}[plot b] {BARS}variants = b")
-has("all", "upload 1 Mbit/s or 2 Mbit/s;", "a caption gives each value of a limit")
-has("all", "deadline 2 s", "and the deadline")
-equal(having("heartbeat 50 ms", "all", "b"), ["all"], "a tree without repair has no heartbeat")
-equal(caption("all").count("where it applies"), 1, "only that limit is marked as one of some variants")
-equal(having("further limit", "all"), [], "four limits leave none to count")
+equal(having("Mbit/s", "all", "b"), [], "a caption leaves the limits to the set-up")
+has("all", "deadline 2 s", "but has the deadline, which defines the ratio")
 
 # ---- cases ----
 
@@ -85,7 +82,7 @@ draw("[network] loss = 5 %; [variant p] [variant q] protocol.kind = tree; [sweep
      "[plot plain] x = variant; y = hops_mean; at = 10 ms; [plot box] x = box(latency); [plot tail] x = ccdf(latency)")
 equal(having("The metric means", "curve", "plain"), ["curve"],
       "a definition gets a sentence if other words follow the name of the metric")
-has("plain", "loss 5 %", "a caption gives the loss")
+has("plain", "Loss 5 %", "a caption gives the loss")
 has("box", "middle half", "it explains a box")
 has("tail", "that are above", "and a complementary distribution")
 check("delivery ratio" not in texts("tail"), "which is no delivery ratio", texts("tail"))

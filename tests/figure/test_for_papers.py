@@ -16,15 +16,14 @@ def captions_and_setup():
     draw(CHAIN + "size = 777 B\n[variant calm]\n# Costs $5 & \\more_{x}.\n[variant storm]\nlabel = Łódź 50%\n"
          "failure.f.kind = crash\nfailure.f.nodes = 7\nfailure.f.at = 3 s\n",
          both="x = variant", calm="x = variant; variants = calm")
-    check(re.search(r"11 nodes.*node 7 crashes at 3 s[^;]*Łódź", caption("both")), "a caption names nodes and failure",
-          caption("both"))
+    check(re.search(r"Node 7 crashes at 3 s[^;]*Łódź", caption("both")), "a caption names the failure", caption("both"))
     check("crash" not in caption("calm"), "but only those of its variants", caption("calm"))
 
     text("report", "out", "--format", "md")
     report = Path("out/report.md").read_text(encoding="utf-8").replace("\xa0", " ")
     prose, scenario = report.split("[scenario]")
     for value, part in ("777 B", prose), ("10 ms", prose), ("flooding", prose), ("Costs", scenario):
-        equal([value in words for words in (caption("both"), setup(), part)], [value == "flooding", True, True],
+        equal([value in words for words in (caption("both"), setup(), part)], [False, True, True],
               f"'{value}' is in the set-up and the report")
 
     write("paper.tex", r"\documentclass{article}\begin{document}\input{out/plots/setup}\end{document}")

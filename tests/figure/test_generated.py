@@ -31,7 +31,8 @@ CELLS = """SELECT variant, CAST(round(100 * json_extract(point, '$."network.loss
            json_extract(point, '$."overlay.nodes"') FROM run GROUP BY variant, point ORDER BY variant, min(id)"""
 LABELS = {  # the first match counts
     "latency p99, worst": "latency_worst_p99_ms", "busiest sender": "out_degree_max",
-    "worst window": "delivery_ratio_worst", "during failure": "delivery_ratio_during",
+    "worst 10 s": "delivery_ratio_worst", "at the end": "delivery_ratio_end",
+    "during failure": "delivery_ratio_during",
     "delivery ratio": "delivery_ratio",
     "latency p99": "latency_p99_ms", "latency p50": "latency_p50_ms",
     "interruption": "interruption_ms",

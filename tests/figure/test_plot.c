@@ -93,10 +93,9 @@ static void the_caption_stands_next_to_the_figure(Made *made, gconstpointer unus
     made_runs(made, two, swept);
     g_autofree char *svg = drawn_file(made, "p.svg"), *md = made_text(made, "p.caption.md");
     g_autofree char *tex = made_text(made, "p.caption.tex"), *setup = made_text(made, "setup.tex");
-    g_assert_null(strstr(svg, "The network has"));
+    g_assert_null(strstr(svg, " runs"));
     g_assert_null(strstr(md, "Who survives?"));
     g_assert_true(g_str_has_prefix(md, "Delivery ratio versus nodes crashed"));
-    g_assert_nonnull(strstr(md, "The network has 1,000 nodes"));
     g_assert_nonnull(strstr(md, " at 0 s and stay down"));
     g_assert_nonnull(strstr(md, "Means of 4 runs; bands show 95 % confidence intervals."));
     g_assert_true(g_str_has_prefix(tex, "\\caption[{Delivery ratio"));

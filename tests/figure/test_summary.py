@@ -22,6 +22,7 @@ import tap
 BANYAN = os.path.abspath(os.environ.get("BANYAN", "./banyan"))
 TEXTS = pathlib.Path(__file__).resolve().parent / "texts"
 METRICS = ["delivery_ratio", "latency_p99_ms", "bytes_per_byte"]
+END = "delivery_ratio_end"
 TARGETS = [50, 90, 95, 99, 100]         # a percentage is never rounded up to these
 PAGE_MM = 210
 FACTORS = {"%": 100, "ms": 1, "s": 1e-3, "": 1}
@@ -82,7 +83,9 @@ def expected_rows(text, results):
     swept = re.search(r"\[sweep\]\n.*\n([\w.]+) =", text)
     with open(results / "summary.csv", newline="") as file:
         rows = [row for row in csv.DictReader(file) if row["mean"]]
-    shown = headline_of(text), latency_of(text), METRICS[2]
+    shown = [headline_of(text), latency_of(text), METRICS[2]]
+    if headline_of(text) != METRICS[0] and any(row["metric"] == METRICS[0] and float(row["mean"]) < 1 for row in rows):
+        shown += [METRICS[0], END]
     rows = [row for row in rows if row["metric"] in shown]
     if swept:
         rows.sort(key=lambda row: json.loads(row["point"])[swept[1]])
@@ -119,6 +122,10 @@ def is_partial(text, row, results):
     return statistics.fmean(shares) < 0.99
 
 
+def has_curves(text):
+    return "[sweep]" in text and "protocol.over" not in text
+
+
 def without_flat(text, rows, results):
     """In a sweep over numbers, a metric without marks that is the same in all runs has no panel, unless all are."""
     def is_flat(metric):
@@ -130,16 +137,17 @@ def without_flat(text, rows, results):
         return len(own) == cells and math.isclose(min(values), max(values)) and f"answer = {metric}" not in text
 
     cells = len({(row["variant"], row["point"]) for row in rows})
-    has_curves = "[sweep]" in text and "protocol.over" not in text
-    return [row for row in rows if not (has_curves and is_flat(row["metric"]))] or rows
+    return [row for row in rows if not (has_curves(text) and is_flat(row["metric"]))] or rows
 
 
 def check_summary(text, results):
     with open(results / "plots/data/summary.tsv", newline="") as file:
         drawn = list(csv.DictReader(file, delimiter="\t"))
     expected = without_flat(text, expected_rows(text, results), results)
+    if has_curves(text) and not any(row["metric"] == END for row in drawn):     # curves have it only if it tells more
+        expected = [row for row in expected if row["metric"] != END]
     if answer := re.search(r"answer = (\w+)", text):
-        expected = [row for row in expected if row["metric"] == headline_of(text) or f"= {row['metric']}," in text]
+        expected = [row for row in expected if row["metric"].startswith(METRICS[0]) or f"= {row['metric']}," in text]
         assert drawn[0]["metric"] == answer[1], f"the first panel shows {drawn[0]['metric']}"
         asked = re.search(r"answer = (.*)", text)[1].split(", ")
         assert list(dict.fromkeys(row["metric"] for row in drawn))[:len(asked)] == asked, "answer does not come first"

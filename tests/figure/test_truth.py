@@ -30,7 +30,7 @@ FILES = {
     "bytes-sent-per-byte-delivered": "bytes_per_byte", "latency-p50": "latency_p50_ms",
 }
 # A file name can show another metric if a failure begins in mid-stream.  The title of its axis says so.
-TITLES = {"worst window": "delivery_ratio_worst"}
+TITLES = {"worst 10 s": "delivery_ratio_worst", "at the end": "delivery_ratio_end"}
 POOLED = {"all_messages_per_delivery", "messages_per_delivery", "bytes_per_byte"}
 PERCENTILES = {"latency_p50_ms": ("latency", 50), "latency_p99_ms": ("latency", 99),
                "latency_worst_p99_ms": ("latency_worst", 99)}
@@ -185,7 +185,7 @@ class Figure:
         for text in list(self.open):
             if found := re.fullmatch(r"The same in all runs shown: delivery ratio ?(.*?) \(([\d.]+) %\)\.", text):
                 values = self.db.execute("SELECT DISTINCT value FROM metric WHERE name = ?",
-                                         (TITLES.get(found[1], "delivery_ratio"),)).fetchall()
+                                         (TITLES.get(found[1].removeprefix(", "), "delivery_ratio"),)).fetchall()
                 self.explain(text, len(values) == 1 and agrees(found[2], 100 * values[0][0]), "summary")
 
     def check_early_ends(self):

@@ -38,7 +38,7 @@ holds "$(cells stretch '$1 == "chain" && $2 > 2.9 && $2 < 3.1' '$3') == 30" "3 o
 equals "$(cells list 1 '$1, $3')" "star 10 chain 50 all 10 star 10 chain 100 all 10 star 1 chain 5.5 all 1" "a list in y"
 equals "$(grep -c '^panel' "$data/list.layout.tsv") $(texts list | grep -c goal)" "3 0" "has a panel per metric"
 grep -q "marks: 'goal: 3 s' is not drawn" said; outcome $? "a mark without an axis has a note"
-says box '^Quartiles of the latency\. A box .* runs\. The network has 11 nodes' \
+says box '^Quartiles of the latency\. A box .* runs\. No node fails' \
     "a caption has what is shown, the nodes and the statistics"
 
 # The figure of `choose`: close costs on a logarithmic axis, a low physical limit, and a goal below 99 %.

@@ -25,7 +25,7 @@ shows 0 'mesh\*: [^*]* 8 [^*]*\*line\*: [^8]*$' \
 
 study deadline-on-downtime
 shows 1 '^0$' "a figure of downtimes has the deadline only in its set-up" \
-    grep -ci 'deadline\|later copies' <(sed 's/The network has .*//' deadline-on-downtime/plots/down.caption.md)
+    grep -ci 'deadline\|later copies' <(sed 's/; deadline [0-9][^;]*$//' deadline-on-downtime/plots/down.caption.md)
 
 study chain --set 'scenario.deadline = 55 ms' --set network.latency=50ms --set overlay.nodes=21
 shows 0 'deadline (of )?55 ms' "the terminal reads --set with spaces" words chain.txt

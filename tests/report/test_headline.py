@@ -60,7 +60,7 @@ def latency_during_the_failure():
 def one_period():
     screen(OUTAGE + "[protocol] repair = none; [sweep] failure.f.recover-after = 2 s, 5 s, 40 s")
     text("plot", "out")
-    equal(panels(), OF_FAILURE, "the figure of several outages has the window")
+    equal(panels(), [OF_FAILURE[0], "delivery_ratio"], "the figure of several outages has the window")
     ratios = [float(row["mean"]) for row in figure("summary") if row["metric"] == OF_FAILURE[0]]
     check(ratios == sorted(ratios, reverse=True), "a longer outage does not look better", ratios)
 

@@ -44,7 +44,7 @@ def equal_runs():
     shows("unless two senders can meet in it", rf" 100\.0 {EQUAL}", said(f"{chain}; {STREAM}; source = 0, 4"))
 
     write("links.csv", "from,to,latency\na,b,5\na,c,8\nb,d,12\nb,e,15\nc,f,4\nc,g,9\nd,e,3\ne,g,20\nf,g,6\n")
-    shows("latencies from a file leave nothing to chance", r" 100\.0 exact ",
+    shows("latencies from a file leave nothing to chance", r" 100\.0 \(exact\) ",
           said("[network]; latency = link(latency, ms); [overlay]; kind = file; path = links.csv; "
                f"[protocol]; kind = flood; {STREAM}; [failure f]; kind = crash; nodes = b; at = 2.2 s"),
           never=PRINTED_INTERVAL)
@@ -80,7 +80,7 @@ def no_delivery_by_chance():
 def what_is_judged():
     crash = f"{RANDOM}; {TREE}; {STREAM}; [failure c]; kind = crash"
     status, screen = said(f"precision = 3 %; {crash}; count = 2; at = 3.9 s")
-    low, high = map(float, re.search(r" (\d+\.\d) to (\d+\.\d) ", screen).groups())
+    low, high = map(float, re.search(r"\((\d+\.\d) to (\d+\.\d)\)", screen).groups())
     check(status == 0 and high - low <= 6.2, "precision applies to the printed interval, apart from rounding", screen)
 
     for metric in "latency_p50_ms", "all_messages_per_delivery":

@@ -158,8 +158,6 @@ void axis_fit_marks(PlotAxis *axis, const Extent *means, const Extent *bands, bo
     } else if (shares && means->least >= 100 - NEAR) {
         axis->step = ends_near_all(bands, means->most - means->least <= EQUAL, &low, &high);
         axis_span(axis, low, high, false, bands, sheet, samples);
-        if (sheet && low > 0)
-            plot_sheet_explain(sheet, "The percentage axis does not start at 0.");
     } else if (shares && means->most > 0 && means->most <= NEAR) {
         double step = axis_step(bands->most);
         axis_span(axis, 0, fmin(ceil(bands->most / step - 1e-9) * step, 100), false, bands, sheet, samples);

@@ -16,6 +16,7 @@ typedef struct {
 typedef struct {
     const char *metric;
     PlotAxis axis;
+    const char *noun;         /* that of the axis, without the period that the metric covers */
     PanelValue *values;       /* one for each cell of the roles */
     GArray *guides;           /* the FrameGuide across `axis` */
     const char *hollow_means; /* interned, such as "delivery ratio below 99 %"; NULL if no mark is hollow */

@@ -265,7 +265,11 @@ bool view_show_missed(PlotAxis *axis, const PlotRoles *roles, const GArray *shar
     for (guint i = 0; i < roles->cells->len; i++)
         if (plot_cell_mean(roles->samples, roles, plot_cell(roles, i)).cut)
             return false; /* it would become an upper bound */
-    return !roles->subject && axis_show_missed(axis, roles->metrics[0], shares);
+    if (roles->subject || !axis_show_missed(axis, roles->metrics[0], shares))
+        return false;
+
+    axis_rename(axis, account_words(roles->samples, axis->noun));
+    return true;
 }
 
 /* ---- numbers ---- */
@@ -311,7 +315,7 @@ static char *definition_of(const char *metric)
     if (!known || !known->help)
         return NULL;
     g_autofree char *help = g_strndup(known->help, strcspn(known->help, ";"));
-    return strpbrk(help, "_[=") || strcmp(help, known->label) == 0 ? NULL : g_steal_pointer(&help);
+    return strpbrk(help, "_[=`") || strcmp(help, known->label) == 0 ? NULL : g_steal_pointer(&help);
 }
 
 /* Continues the first sentence of a caption.  The delivery ratio and the latency are standard terms. */

@@ -9,6 +9,7 @@
 
 #include "report/answer/quote_private.h"
 #include "report/format/layout.h"
+#include "report/stored/headline.h"
 
 typedef struct {
     const Overview *overview;
@@ -100,6 +101,26 @@ static bool append_ends(Course *course, guint first, guint last, bool are_tied, 
     append_end(course, has_direction ? verb : "goes from", first, 0);
     append_end(course, " to", last, count - 1);
     return is_doubtful;
+}
+
+static bool is_ratio_of_window(const OverviewColumn *column)
+{
+    return column->kind == OVERVIEW_SHARE && column_is_of(column, HEADLINE_WORST);
+}
+
+/* Chance lowers the worst window, and can give it a trend that the whole stream lacks. */
+static void append_stream(const Course *course, guint first, guint last)
+{
+    const OverviewColumn *stream = overview_find_column(course->overview, "delivery_ratio");
+    if (!stream || !is_ratio_of_window(course->column))
+        return;
+
+    g_autofree char *from = answer_value(course->overview, stream, row_at(course, first));
+    g_autofree char *to = answer_value(course->overview, stream, row_at(course, last));
+    g_string_append_printf(course->out.text, " (" HEADLINE_STREAM ": %s", from);
+    if (!g_str_equal(from, to))
+        g_string_append_printf(course->out.text, " to %s", to);
+    g_string_append_c(course->out.text, ')');
 }
 
 /* Says where the column has no number, with the reason of each stretch. */
@@ -271,6 +292,8 @@ static bool append_values(Course *course, bool names_best_end)
     bool has_tied_end = has_best && (is_tied[first] || is_tied[end - 1]);
     if (first < end && append_ends(course, first, end - 1, has_tied_end, turns) && !(has_tied_end && names_best_end))
         doubt(course, "the change", NULL);
+    if (first < end)
+        append_stream(course, first, end - 1);
     if (has_best && !turns && names_best_end)
         append_best(course, &best);
     if (has_best && best.passes_over_some)
@@ -339,7 +362,9 @@ void course_add(Document *document, const Overview *overview, const OverviewColu
     const Study *study = overview->study;
     g_autofree char *subject = answer_subject_name(overview, column);
     g_autofree char *range = study->axis ? study_axis_range(study) : NULL;
-    g_autofree char *title = g_strconcat(subject, range ? ", by " : NULL, range, NULL);
+    g_autofree char *topic = g_strconcat(subject, range ? ", by " : NULL, range, NULL);
+    g_autofree char *title = g_strconcat(topic, is_ratio_of_window(column) ? ", in the " : NULL,
+                                         headline_window_words(overview->samples), NULL);
     g_autofree char *lead = lead_sentence(overview, column);
 
     if (study->axis && lead && study->series->len > MAX_SERIES) {

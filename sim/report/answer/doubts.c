@@ -5,9 +5,12 @@
 #include "report/goal/goals.h"
 #include "report/judge/more_runs.h"
 
+enum { MAX_ORDERS = 3 }; /* a longer list is not read */
+
 typedef struct {
     char *what;
     GPtrArray *lines; /* char * */
+    bool is_order;
 } Doubted;
 
 struct Doubts {
@@ -24,7 +27,7 @@ static Doubted *doubted_of(Doubts *doubts, const char *what)
         if (g_str_equal(g_array_index(doubts->list, Doubted, i).what, what))
             return &g_array_index(doubts->list, Doubted, i);
 
-    g_array_append_val(doubts->list, ((Doubted){ g_strdup(what), g_ptr_array_new_with_free_func(g_free) }));
+    g_array_append_val(doubts->list, ((Doubted){ g_strdup(what), .lines = g_ptr_array_new_with_free_func(g_free) }));
     return &g_array_index(doubts->list, Doubted, doubts->list->len - 1);
 }
 
@@ -34,6 +37,12 @@ void doubts_add(Doubts *doubts, const char *what, const char *line)
     if (line && !g_ptr_array_find_with_equal_func(lines, line, g_str_equal, NULL))
         g_ptr_array_add(lines, g_strdup(line));
     doubts->lacks_runs = true;
+}
+
+void doubts_add_order(Doubts *doubts, const char *what, const char *line)
+{
+    doubts_add(doubts, what, line);
+    doubted_of(doubts, what)->is_order = true;
 }
 
 static void note_cause(Doubts *doubts, const GoalRow *open)
@@ -78,14 +87,29 @@ Doubts *doubts_new(const Study *study, const Goals *goals)
     return doubts;
 }
 
+/* The same variants can be in doubt in several lines, and each is an order. */
+static guint count_orders(const Doubts *doubts)
+{
+    guint count = 0;
+    for (guint i = 0; i < doubts->list->len; i++)
+        if (g_array_index(doubts->list, Doubted, i).is_order)
+            count += g_array_index(doubts->list, Doubted, i).lines->len;
+    return count;
+}
+
 /* Frees `doubts`. */
 static void state(Doubts *doubts, Document *document, const char *remedy)
 {
+    guint orders = count_orders(doubts);
     g_autoptr(GString) text = g_string_new("");
+    if (orders > MAX_ORDERS)
+        g_string_printf(text, "%u of the orders above", orders);
+
     for (guint i = 0; i < doubts->list->len; i++) {
         Doubted *doubted = &g_array_index(doubts->list, Doubted, i);
         g_autofree char *what = doubted->what, *list = layout_list(doubted->lines);
-        g_string_append_printf(text, "%s%s%s%s", i ? "; " : "", what, *list ? " in " : "", list);
+        if (!doubted->is_order || orders <= MAX_ORDERS)
+            g_string_append_printf(text, "%s%s%s%s", text->len ? "; " : "", what, *list ? " in " : "", list);
         g_ptr_array_unref(doubted->lines);
     }
 

@@ -72,6 +72,9 @@ typedef struct {
 /* With `follows_share`, the line above names the receivers or calls. */
 Wording answer_wording(const Samples *samples, const OverviewColumn *column, bool follows_share);
 
+/* True for the ratio of the whole stream beside that of a window, unless the scenario names it. */
+bool column_is_stream(const Samples *samples, const OverviewColumn *column);
+
 bool column_is_success(const OverviewColumn *column); /* a share of which more is better */
 bool column_is_latency(const OverviewColumn *column); /* a metric, as opposed to the time of a share */
 
@@ -96,6 +99,11 @@ char *answer_list(const GPtrArray *texts);
 GPtrArray *burdens_select(const Overview *overview, const GArray *rows);
 
 Wording burden_wording(const OverviewColumn *column);
+
+/* ---- consumers.c ---- */
+
+/* Names the worst consumer, if one completes clearly less than another. */
+void consumers_add_line(Document *document, const Overview *overview);
 
 /* ---- quote_line.c ---- */
 

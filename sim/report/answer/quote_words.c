@@ -44,15 +44,6 @@ static Wording wording_of_share(const Samples *samples, const char *metric)
     return words;
 }
 
-/* Beside the share of the window, the reader must learn that a metric covers more. */
-static bool covers_whole_stream(const char *metric)
-{
-    static const char *const of_stream[] = { "delivery_ratio", "delivery_ratio_stayed", "delivery_ratio_all", NULL };
-    const MetricCases *cases = metric_cases(measure_find(metric));
-    g_autofree char *share = measure_base(cases ? cases->share : metric);
-    return g_strv_contains(of_stream, share);
-}
-
 static Wording wording_of_metric(const Samples *samples, const char *metric)
 {
     const Verb has = { "has", "have" };
@@ -71,7 +62,7 @@ static Wording wording_of_metric(const Samples *samples, const char *metric)
     if (account_counts_duplicates(metric))
         return (Wording){ "Duplicates", "", has, "", "", interned(" %s per run", heading) };
 
-    bool is_of_stream = covers_whole_stream(metric) && headline_has_window(samples);
+    bool is_of_stream = headline_covers_more(samples, metric);
     const char *topic = interned("%s%s: ", heading, is_of_stream ? " (whole stream)" : "");
 
     const char *label = "Result";
@@ -88,6 +79,8 @@ Wording answer_wording(const Samples *samples, const OverviewColumn *column, boo
         return burden_wording(column);
     if (column_is_of(column, CAUGHT_UP))
         return (Wording){ "Catch-up", "", { "recovers", "recover" }, "", "", " of what nodes missed while down" };
+    if (column_is_stream(samples, column))
+        return (Wording){ "Whole stream", "", { "reaches", "reach" }, "", "", " of the receivers" };
     if (column->kind == OVERVIEW_METRIC)
         return wording_of_metric(samples, column->metric);
 
@@ -98,6 +91,12 @@ Wording answer_wording(const Samples *samples, const OverviewColumn *column, boo
         return (Wording){ "Speed",   "", share.verb, follows_share ? " half of them" : interned(" half%s", share.rest),
                           " within", "" };
     return (Wording){ "Tail", "", share.verb, " 99 %", " within", "" };
+}
+
+bool column_is_stream(const Samples *samples, const OverviewColumn *column)
+{
+    return column_is_of(column, "delivery_ratio") && headline_has_window(samples) && !column->is_asked &&
+           !column->is_goal;
 }
 
 bool column_is_success(const OverviewColumn *column)
@@ -119,7 +118,7 @@ char *answer_subject_name(const Overview *overview, const OverviewColumn *column
     if (!strchr(column->metric, '[') && measure_is_built_in(column->metric))
         *name = g_ascii_toupper(*name);
 
-    bool is_of_stream = headline_has_window(samples) && covers_whole_stream(column->metric);
+    bool is_of_stream = headline_covers_more(samples, column->metric);
     return g_strconcat(name, is_of_stream ? " (whole stream)" : "", NULL);
 }
 

@@ -14,6 +14,7 @@ static void block_free(gpointer data)
     g_free(block->caption);
     g_strfreev(block->lines);
     g_clear_pointer(&block->table, table_free);
+    g_clear_pointer(&block->legend, g_ptr_array_unref);
     g_clear_pointer(&block->labels, g_ptr_array_unref);
     g_clear_pointer(&block->brief, g_ptr_array_unref);
     g_clear_pointer(&block->spans, g_array_unref);
@@ -178,6 +179,14 @@ void document_table_caption(Document *document, const char *sentences)
     Block *table = last_table(document);
     g_assert(!table->caption);
     table->caption = layout_prose(sentences);
+}
+
+void document_table_legend(Document *document, const char *name, const char *text)
+{
+    Block *table = last_table(document);
+    if (!table->legend)
+        table->legend = g_ptr_array_new_with_free_func(block_free);
+    append_block(table->legend, BLOCK_FIELD, text)->label = table_clean_unbroken(name);
 }
 
 void document_table_label(Document *document, const char *name)

@@ -68,6 +68,9 @@ void document_table(Document *document, const char *title, Table *table);
 /* Adds sentences to the title of the table that was added last. */
 void document_table_caption(Document *document, const char *sentences);
 
+/* Explains a name in its headings, in a list above it. */
+void document_table_legend(Document *document, const char *name, const char *text);
+
 /* Gives that table the LaTeX label tab:STEM-NAME, or tab:STEM if `name` is "".  It can have several. */
 void document_table_label(Document *document, const char *name);
 

@@ -33,6 +33,7 @@ typedef struct Block {
     char **lines; /* of code */
     Table *table;
     char *caption;     /* follows the title of a table, or NULL */
+    GPtrArray *legend; /* the fields (Block *) between the caption and the table, or NULL */
     GPtrArray *labels; /* of a table (char *) */
     GPtrArray *brief;  /* the fields (Block *) that replace this one on the terminal, or NULL */
     GArray *spans;     /* of a passage */
@@ -85,7 +86,10 @@ void markup_put(MarkupWriter *writer, const char *before, const char *text, cons
 /* The same for each note (ResultNotice *), with its mark. */
 void markup_notes(MarkupWriter *writer, const char *before, const GPtrArray *notes, const char *after);
 
-/* The same for each field with the label of that at index `first`, after its name.  Consecutive fields with one name
+/* Returns the notes of a table, with one on the intervals that share the cells of their values.  Free the array. */
+GPtrArray *markup_paper_notes(const Table *table);
+
+/* Like markup_notes(), for each field with the label of that at index `first`, after its name.  Consecutive fields with one name
  * form one entry.  The first entry follows `before`, and the others follow `between`. */
 void markup_entries(MarkupWriter *writer, const GPtrArray *blocks, guint first, const char *before, const char *between,
                     const char *after);

@@ -41,6 +41,9 @@ static void write_table(MarkupWriter *writer, const Block *block)
         g_string_append(writer->out, "<figure class=\"table\">\n");
     }
 
+    if (block->legend)
+        write_fields(writer, block->legend, 0, block->legend->len);
+
     g_string_append(writer->out, "<div class=\"scroll\"><table>");
     table_write_html(block->table, writer->out);
     g_string_append(writer->out, "</table></div>\n");

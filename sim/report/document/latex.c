@@ -6,7 +6,6 @@
 #include "report/format/layout.h"
 
 enum {
-    COLUMN_WIDTH = 205,  /* pt; a wider table spans both columns of a paper */
     HEADING_LINES = 6,   /* the height of the headings and rules of a table */
     WAITING_FLOATS = 12, /* LaTeX can keep only a few floats until it has room for them */
 };
@@ -43,6 +42,8 @@ static void take_kept_labels(MarkupWriter *writer, const DocumentSection *sectio
 }
 
 /* ---- tables ---- */
+
+static void write_fields(MarkupWriter *writer, const GPtrArray *blocks, guint first, guint end);
 
 /* The tabulars of one table that share a page. */
 typedef struct {
@@ -81,7 +82,10 @@ static void write_continued_caption(MarkupWriter *writer, const TablePage *page)
 
 static void write_cells_and_notes(MarkupWriter *writer, const TablePage *page)
 {
-    const GPtrArray *notes = table_notes(page->block->table);
+    if (page->block->legend && page->number == 1)
+        write_fields(writer, page->block->legend, 0, page->block->legend->len);
+
+    g_autoptr(GPtrArray) notes = markup_paper_notes(page->block->table);
     g_string_append_printf(writer->out, "\\smallskip\n%s", page->tabulars->str);
     if (!notes->len)
         return;
@@ -123,7 +127,7 @@ static void write_table_in_text(MarkupWriter *writer, const TablePage *page)
 
 static void write_table(MarkupWriter *writer, const Block *block)
 {
-    g_autoptr(GArray) tabulars = table_tabulars(block->table);
+    g_autoptr(GArray) tabulars = table_tabulars(block->table, writer->frame.form != FORM_REPORT);
     for (guint next = 0, number = 1; next < tabulars->len; number++) {
         g_autoptr(GString) text = g_string_new("");
         TablePage page = { .block = block, .tabulars = text, .number = number };
@@ -134,7 +138,7 @@ static void write_table(MarkupWriter *writer, const Block *block)
                 break;
 
             lines += tabular->lines + HEADING_LINES;
-            page.is_wide |= tabular->width > COLUMN_WIDTH;
+            page.is_wide |= tabular->width > TABLE_COLUMN_WIDTH;
             g_string_append_printf(text, "\\banyantable{%%\n%s}\n", tabular->latex);
         }
 
@@ -305,7 +309,8 @@ static const char latex_table_macros[] =
     "\\def\\banyanrise#1{\\raisebox{0pt}[\\dimexpr\\height-\\normalbaselineskip\\relax]{#1}}%\n"
     "\\def\\banyantable#1{\\sbox0{\\small\\tabcolsep6pt#1}%\n"
     "\\ifdim\\wd0>\\linewidth\\sbox0{\\footnotesize\\tabcolsep4.5pt#1}\\fi\n"
-    "\\ifdim\\wd0>\\linewidth\\sbox0{\\scriptsize\\tabcolsep2.5pt#1}\\fi\n"
+    "\\ifdim\\wd0>\\linewidth\\sbox0{\\footnotesize\\tabcolsep2pt#1}\\fi\n"
+    "\\ifdim\\wd0>\\linewidth\\sbox0{\\scriptsize\\tabcolsep2pt#1}\\fi\n"
     "\\ifdim\\wd0>\\linewidth\\ifdefined\\resizebox\\sbox0{\\resizebox{\\linewidth}{!}{\\usebox0}}\\fi\\fi\n"
     "\\edef\\banyanwidth{\\the\\wd0}\\noindent\\usebox0\\par\\smallskip}%\n"
     "\\long\\def\\banyannotes#1{\\dimen0=\\banyanwidth\\relax\\ifdim\\dimen0<36em \\dimen0=36em\\relax\\fi\n"

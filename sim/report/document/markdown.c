@@ -51,9 +51,13 @@ static void write_table(MarkupWriter *writer, const Block *block)
     else
         write_title(writer, block);
 
+    if (block->legend)
+        write_fields(writer, block->legend, 0, block->legend->len);
+
     table_write_markdown(block->table, writer->out);
     g_string_append_c(writer->out, '\n');
-    markup_notes(writer, "", table_notes(block->table), "\n\n");
+    g_autoptr(GPtrArray) notes = markup_paper_notes(block->table);
+    markup_notes(writer, "", notes, "\n\n");
 }
 
 /* Without the space, pandoc would print the text of the image as a second caption. */

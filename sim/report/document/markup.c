@@ -16,6 +16,16 @@ void markup_notes(MarkupWriter *writer, const char *before, const GPtrArray *not
     }
 }
 
+GPtrArray *markup_paper_notes(const Table *table)
+{
+    GPtrArray *notes = notices_new();
+    g_autofree char *legend = table_interval_legend(table);
+    if (legend)
+        (void)notices_add_footnote(notes, "", legend);
+    notices_merge(notes, table_notes(table));
+    return notes;
+}
+
 static void append_emphasized(MarkupWriter *writer, const char *text)
 {
     static const char *const begin[] = { [TABLE_HTML] = "<em>", [TABLE_MARKDOWN] = "*", [TABLE_LATEX] = "\\emph{" };

@@ -206,6 +206,8 @@ static void write_table(GString *out, const DocumentSection *section, guint inde
         write_title(out, block->text, text_width);
     if (block->caption)
         layout_paragraph(out, block->caption, text_width);
+    if (block->legend)
+        (void)write_items(out, block->legend, 0, text_width);
 
     begin_block(out);
     table_write_screen(block->table, width, out);

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "report/format/layout.h"
+#include "report/format/value.h"
 
 enum {
     MIN_LABEL_WIDTH = 12, /* texts are not wrapped to fewer columns */
@@ -56,6 +57,16 @@ guint grid_missing_decimals(const GridColumn *column, const char *number)
     return fraction < 0 ? 0 : column->fraction - (guint)fraction;
 }
 
+char *grid_annex_text(const Table *table, const GridColumn *column, guint row)
+{
+    const TableCell *cell = column->annex ? table_cell(table, row, column->index + 1) : NULL;
+    if (!cell || !*cell->text)
+        return g_strdup("");
+    if (column->annex == ANNEX_WORDS)
+        return g_strconcat(cell->text, cell->mark, NULL);
+    return value_joined_interval(cell->text, table->annexes == ANNEXES_BELOW);
+}
+
 char *grid_cell_text(const Table *table, const GridColumn *column, guint row)
 {
     const TableCell *cell = table_cell(table, row, column->index);
@@ -65,6 +76,11 @@ char *grid_cell_text(const Table *table, const GridColumn *column, guint row)
     guint missing = grid_missing_decimals(column, cell->text);
     GString *text = g_string_new(cell->text);
     layout_pad(text, cell->mark, missing + column->extra + column->overhang, true);
+
+    /* Words in place of a number can use the room of its interval. */
+    g_autofree char *annex = grid_annex_text(table, column, row);
+    if (column->annex_width && table->annexes == ANNEXES_BESIDE && (*annex || fraction_width(cell->text) >= 0))
+        layout_pad(g_string_append_c(text, ' '), annex, column->annex_width, true);
     return g_string_free(text, FALSE);
 }
 
@@ -76,8 +92,20 @@ static void measure_numbers(const Table *table, GridColumn *column)
         column->fraction = MAX((int)column->fraction, fraction_width(cell->text));
         column->overhang |= *cell->mark != '\0';
         suffix = MAX(suffix, layout_width(cell->mark));
+
+        g_autofree char *annex = grid_annex_text(table, column, row);
+        column->annex_width = MAX(column->annex_width, layout_width(annex));
     }
+
+    if (column->annex_width && table->annexes == ANNEXES_BESIDE)
+        column->overhang = 0;
     column->extra = suffix - column->overhang;
+}
+
+static TableAnnex joined_annex(const Table *table, guint index)
+{
+    bool can_join = table->annexes != ANNEXES_APART && index + 1 < table_columns(table);
+    return can_join ? table_column_at(table, index + 1)->annex : ANNEX_NONE;
 }
 
 static bool shares_heading(const Table *table, guint index)
@@ -88,13 +116,45 @@ static bool shares_heading(const Table *table, guint index)
 
     if (index > 0 && g_str_equal(table_cell(table, 0, index - 1)->text, heading))
         return true;
-    return index + 1 < table_columns(table) && g_str_equal(table_cell(table, 0, index + 1)->text, heading);
+
+    guint next = index + (joined_annex(table, index) ? 2 : 1);
+    return next < table_columns(table) && g_str_equal(table_cell(table, 0, next)->text, heading);
+}
+
+static bool has_first_interval(const Table *table, guint index)
+{
+    guint first = 0;
+    while (first <= index && joined_annex(table, first) != ANNEX_INTERVAL)
+        first++;
+    return first == index;
+}
+
+/* Returns the heading below that of the group.  After a word, a number stays on the line of its unit.  Free it. */
+static char *own_heading(const Table *table, const GridColumn *column)
+{
+    static GRegex *before_unit;
+    if (!before_unit)
+        before_unit = g_regex_new("[a-z,] \\d+\\K (?=%|(ms|s|min)\\b)", 0, 0, NULL);
+
+    const TableCell *cell = table_cell(table, 0, column->index);
+    g_autoptr(GString) text = g_string_new("");
+    if (column->group || !*cell->text)
+        g_string_printf(text, " %s", cell->subheading);
+    else if (table_column_at(table, column->index)->is_grouped)
+        g_string_printf(text, "%s, %s", cell->subheading, cell->unbroken);
+    else /* "mean" would only set it off from its annex */
+        g_string_printf(text, "%s %s", cell->unbroken, column->annex ? "" : cell->subheading);
+
+    if (table->hint && has_first_interval(table, column->index))
+        g_string_append_printf(text, " " LINE_BREAK " %s", table->hint);
+    return g_regex_replace_literal(before_unit, text->str, -1, 0, NO_BREAK, 0, NULL);
 }
 
 static GridColumn measure_column(const Table *table, guint index, GridSpacing spacing)
 {
     const TableColumn *declared = table_column_at(table, index);
     GridColumn column = { .index = index, .is_left = declared->align == 'l', .is_prose = declared->is_prose };
+    column.annex = joined_annex(table, index);
     if (!column.is_left)
         measure_numbers(table, &column);
 
@@ -102,10 +162,11 @@ static GridColumn measure_column(const Table *table, guint index, GridSpacing sp
         g_autofree char *text = grid_cell_text(table, &column, row);
         column.width = MAX(column.width, layout_width(text) - column.overhang);
     }
+    column.width = column.cell_width = MAX(column.width, column.annex_width);
 
     const char *heading = table_cell(table, 0, index)->unbroken;
     column.group = shares_heading(table, index) ? heading : NULL;
-    column.heading = g_strjoin(" ", column.group ? "" : heading, table_cell(table, 0, index)->subheading, NULL);
+    column.heading = own_heading(table, &column);
     if (declared->hyphen && !spacing.heading_width && column.width < wrapped_width(heading, 1)) {
         g_free(column.heading);
         column.heading = g_strdup_printf("%.*s- %s", (int)declared->hyphen, heading, heading + declared->hyphen);
@@ -171,11 +232,11 @@ static void widen_group(TableGrid *grid, guint first, guint spare)
 static TableGrid grid_measure(const Table *table, GridSpacing spacing)
 {
     guint count = table_columns(table);
-    TableGrid grid = { table, spacing, MIN(table->labels, count - 1), count, g_new0(GridColumn, count) };
-    for (guint c = 0; c < count; c++)
-        grid.columns[c] = measure_column(table, c, spacing);
+    TableGrid grid = { table, spacing, MIN(table->labels, count - 1), .columns = g_new0(GridColumn, count) };
+    for (guint index = 0; index < count; index += joined_annex(table, index) ? 2 : 1)
+        grid.columns[grid.count++] = measure_column(table, index, spacing);
 
-    for (guint c = 0; c < count; c = grid_group_end(&grid, c)) {
+    for (guint c = 0; c < grid.count; c = grid_group_end(&grid, c)) {
         if (!grid.columns[c].group)
             continue;
         guint room = grid_span_width(&grid, c, grid_group_end(&grid, c));
@@ -315,6 +376,24 @@ static bool add_whole(GArray *parts, const Table *table, GridSpacing spacing, gu
     return true;
 }
 
+/* Beside intervals that stand below their values, a second line of a label costs nothing. */
+static bool add_with_wrapped_labels(GArray *parts, const Table *table, guint width)
+{
+    g_auto(TableGrid) grid = grid_measure(table, spacings[G_N_ELEMENTS(spacings) - 1]);
+    grid.wraps_labels = true;
+    bool is_stacked = table->annexes == ANNEXES_BELOW;
+    for (guint c = 0; c < grid.labels && !fit_whole(&grid, width); c++) {
+        guint unbroken = MAX(longest_word(&grid, c), wrapped_width(grid.columns[c].heading, 1));
+        guint excess = MAX(grid_width(&grid) - width, is_stacked ? grid.columns[c].width / 2 : 0);
+        narrow(&grid.columns[c], excess, is_stacked ? unbroken : MAX(unbroken, MIN_LABEL_WIDTH));
+    }
+    if (grid_width(&grid) > width)
+        return false;
+
+    add_part(parts, &grid, grid.labels, grid.count);
+    return true;
+}
+
 static GArray *parts_new(void)
 {
     GArray *parts = g_array_new(FALSE, FALSE, sizeof(TableGrid));
@@ -326,6 +405,7 @@ static GArray *divide(const Table *table, GridSpacing spacing, guint width)
 {
     spacing.word_width = width / 4;
     g_auto(TableGrid) grid = grid_measure(table, spacing);
+    grid.wraps_labels = true;
     fit_parts(&grid, width);
     fit_joined(&grid, width);
     widen_divided_groups(&grid, width);
@@ -346,6 +426,8 @@ GArray *grid_parts(const Table *table, guint width)
     for (size_t i = 0; i < G_N_ELEMENTS(spacings); i++)
         if (add_whole(whole, table, spacings[i], width, true))
             return g_steal_pointer(&whole);
+    if (add_with_wrapped_labels(whole, table, width))
+        return g_steal_pointer(&whole);
 
     /* Each part repeats the labels, so fewer parts are worth a tighter spacing. */
     g_autoptr(GArray) wide = divide(table, spacings[0], width);

@@ -20,9 +20,12 @@ typedef struct {
     const char *group; /* the heading that it shares, or NULL */
     char *heading;     /* its own */
     guint width;
-    guint fraction; /* the part of the width for the decimal point and the digits after it */
-    guint extra;    /* the part of the width for marks that the gap has no room for */
-    guint overhang; /* 1 if a mark can stand in the gap after it */
+    guint cell_width;  /* of its widest cell */
+    guint fraction;    /* the part of the width for the decimal point and the digits after it */
+    guint extra;       /* the part of the width for marks that the gap has no room for */
+    guint overhang;    /* 1 if a mark can stand in the gap after it */
+    TableAnnex annex;  /* of the next column of the table, if it shares the cells of this one */
+    guint annex_width; /* of its widest text */
 } GridColumn;
 
 typedef struct {
@@ -31,7 +34,14 @@ typedef struct {
     guint labels; /* the number of columns with row labels */
     guint count;
     GridColumn *columns;
+    bool wraps_labels; /* the table is too wide without that */
 } TableGrid;
+
+/* Words after a number make the whole cell a text. */
+static inline bool grid_aligns_left(const GridColumn *column)
+{
+    return column->is_left || column->annex == ANNEX_WORDS;
+}
 
 /* Returns the parts (TableGrid) of a table, which must outlive them.  Free the array. */
 GArray *grid_parts(const Table *table, guint width);
@@ -48,5 +58,9 @@ guint grid_repeated_labels(const TableGrid *part, guint row);
 /* Returns the room after a number that aligns its decimal point with the others of its column. */
 guint grid_missing_decimals(const GridColumn *column, const char *number);
 
-/* Returns the text of a cell.  A number is padded so that decimal points align, and ends with the overhang.  Free it. */
+/* Returns what the annex adds to a cell, such as "(69.1 to 91.7)"; "" if nothing.  Free it. */
+char *grid_annex_text(const Table *table, const GridColumn *column, guint row);
+
+/* Returns the text of a cell.  A number is padded so that decimal points align, and ends with the overhang, or with the
+ * annex beside it.  Free it. */
 char *grid_cell_text(const Table *table, const GridColumn *column, guint row);

@@ -79,6 +79,40 @@ void table_add_column(Table *table, TableColumn column, const char *heading)
     table_add(table, heading);
 }
 
+void table_group_column(Table *table, const char *group, const char *heading)
+{
+    table_column(table, 'r', group, heading);
+    table_column_at(table, table_columns(table) - 1)->is_grouped = true;
+}
+
+void table_annex_column(Table *table, TableAnnex annex, const char *subheading)
+{
+    guint owner = table_columns(table) - 1;
+    g_assert(table_column_at(table, owner)->align == 'r');
+
+    table_column(table, 'l', table_cell(table, 0, owner)->unbroken, subheading);
+    table_column_at(table, owner + 1)->annex = annex;
+}
+
+void table_join_annexes(Table *table, const char *hint)
+{
+    table->annexes = ANNEXES_BESIDE;
+    table->hint = hint;
+}
+
+void table_stack_annexes(Table *table)
+{
+    table->annexes = ANNEXES_BELOW;
+}
+
+char *table_interval_legend(const Table *table)
+{
+    for (guint c = 0; c < table_columns(table); c++)
+        if (table_column_at(table, c)->annex == ANNEX_INTERVAL)
+            return g_strdup_printf("A value is followed by the %s.", table_cell(table, 0, c)->subheading);
+    return NULL;
+}
+
 void table_add(Table *table, const char *text) { add_cell(table, text, "", ""); }
 
 void table_add_marked(Table *table, const char *number, const char *mark)
@@ -116,9 +150,18 @@ Table table_view(const Table *table, guint count)
                    .cells = g_array_new(FALSE, FALSE, sizeof(TableCell)),
                    .labels = table->labels - MIN(count, table->labels),
                    .joined = table->joined,
-                   .first_total = table->first_total };
+                   .first_total = table->first_total,
+                   .annexes = table->annexes,
+                   .hint = table->hint };
     for (guint row = 0; row <= table_rows(table); row++)
         g_array_append_vals(view.cells, table_cell(table, row, count), view.columns->len);
+    return view;
+}
+
+Table table_paper_view(const Table *table)
+{
+    Table view = table_view(table, table_heading_columns(table));
+    table_join_annexes(&view, NULL);
     return view;
 }
 

@@ -10,12 +10,18 @@ typedef enum { TABLE_HTML, TABLE_MARKDOWN, TABLE_LATEX, TABLE_PLAIN } TableStyle
 
 typedef struct Table Table;
 
+/* An annex is a column that can share the cells of the numbers before it: "86.7 (69.1 to 91.7)", "39.4 missed". */
+typedef enum { ANNEX_NONE, ANNEX_INTERVAL, ANNEX_WORDS } TableAnnex;
+
 typedef struct {
     char align;                 /* 'l' (left) or 'r' (right) */
     guint gap;                  /* table_line(): the spaces before the column */
     guint width;                /* table_line(): a longer cell moves the rest of its row */
     bool is_prose;              /* a screen wraps its cells before it divides the table; needs the alignment 'l' */
     guint hyphen;               /* a screen may hyphenate the heading after so many bytes before it divides the table */
+    bool heads_rows;            /* in the first column: on paper, its texts are headings above their rows */
+    bool is_grouped;            /* by table_group_column() */
+    TableAnnex annex;
 } TableColumn;
 
 /* Makes an empty table.  `columns` has one letter per column: "l" aligns the column left, "r" right.  The first cells
@@ -30,6 +36,21 @@ void table_column(Table *table, char align, const char *heading, const char *sub
 
 /* Like table_column(), with all properties of the column. */
 void table_add_column(Table *table, TableColumn column, const char *heading);
+
+/* Adds a column of numbers below the heading of a group.  If no neighbor shares that, it follows the column's own. */
+void table_group_column(Table *table, const char *group, const char *heading);
+
+/* Adds an annex to the last column.  Markdown and LaTeX join the two; elsewhere, it stands below `subheading`. */
+void table_annex_column(Table *table, TableAnnex annex, const char *subheading);
+
+/* Lets a screen join them too.  The heading of the first interval then ends with the static `hint`, which may be NULL. */
+void table_join_annexes(Table *table, const char *hint);
+
+/* Lets a screen print the annexes below their numbers. */
+void table_stack_annexes(Table *table);
+
+/* Returns the sentence that says on paper what the intervals are; NULL if the table has none.  Free it. */
+char *table_interval_legend(const Table *table);
 
 /* Adds the next cell, row by row, with a copy of the text. */
 void table_add(Table *table, const char *text);
@@ -75,15 +96,21 @@ typedef struct {
 
 enum { TABLE_PAGE_LINES = 32 }; /* so many lines of cells fit on a page, with headings, caption and notes */
 
-/* Returns as many Tabular as the table needs to fit on paper.  Free the array. */
-GArray *table_tabulars(const Table *table);
+enum { TABLE_COLUMN_WIDTH = 232 }; /* pt; such a Tabular fits a column of 84 mm at \footnotesize */
+
+/* Returns as many Tabular as the table needs to fit on paper.  With `seeks_column`, a table with intervals is made narrow
+ * enough for one column of a paper, if possible.  Free the array. */
+GArray *table_tabulars(const Table *table, bool seeks_column);
 
 /* Appends the table as a screen shows it, with aligned decimal points.  Row labels that repeat those above them are left
  * out, except the last.  What is wider than `width` continues below, with the row labels again. */
 void table_write_screen(const Table *table, guint width, GString *out);
 
-/* True if a screen of this width need not divide the table. */
+/* True if a screen of this width has room for all columns side by side.  One that heads its rows needs none. */
 bool table_fits(const Table *table, guint width);
+
+/* True if the screen must divide the table, although it prints row labels above their rows, or wraps them. */
+bool table_is_divided(const Table *table, guint width);
 
 /* Returns the number of rows, without the headings. */
 guint table_rows(const Table *table);

@@ -10,6 +10,9 @@
 
 #define LINE_WIDTH 345.0 /* of the class article */
 #define COLUMN_GAP 5.0
+#define EM 8.0
+
+enum { MAX_CHARACTERS = 108 };
 
 /* In Computer Modern of 7 pt, rounded up.  Most other fonts are narrower. */
 static double character_width(gunichar character)
@@ -44,16 +47,48 @@ static double wrapped_width(const char *text, guint characters)
     return widest;
 }
 
-static double column_width(const Table *table, const GridColumn *column)
+/* The width of the widest annex of a column. */
+static double annex_width(const Table *table, const GridColumn *column)
 {
-    double widest = wrapped_width(column->heading, column->width);
+    double widest = 0;
+    for (guint row = 1; column->annex && row <= table_rows(table); row++) {
+        g_autofree char *annex = grid_annex_text(table, column, row);
+        widest = fmax(widest, wrapped_width(annex, MAX_CHARACTERS));
+    }
+    return widest;
+}
+
+/* The room after the numbers of a column.  A single star needs none, because it stands in the gap. */
+static double marks_width(const Table *table, const GridColumn *column)
+{
+    double widest = 0;
+    for (guint row = 1; !column->is_left && row <= table_rows(table); row++)
+        widest = fmax(widest, wrapped_width(table_cell(table, row, column->index)->mark, MAX_CHARACTERS));
+
+    bool has_gap = !column->annex || table->annexes == ANNEXES_BELOW;
+    return has_gap ? fmax(widest - character_width('*'), 0) : widest;
+}
+
+/* The width of the cells without their annexes. */
+static double cells_width(const Table *table, const GridColumn *column)
+{
+    double widest = 0;
     for (guint row = 1; row <= table_rows(table); row++) {
         const TableCell *cell = table_cell(table, row, column->index);
         g_autofree char *text = column->is_left ? grid_cell_text(table, column, row) : g_strdup(cell->text);
         guint padding = column->is_left ? 0 : grid_missing_decimals(column, text);
         widest = fmax(widest, wrapped_width(text, column->width) + padding * character_width('0'));
     }
-    return widest;
+    return widest + marks_width(table, column);
+}
+
+static double column_width(const Table *table, const GridColumn *column)
+{
+    double widest = cells_width(table, column);
+    double annex = annex_width(table, column);
+    if (annex > 0)
+        widest = table->annexes == ANNEXES_BELOW ? fmax(widest, annex) : widest + character_width(' ') + annex;
+    return fmax(widest, wrapped_width(column->heading, column->width));
 }
 
 static double part_width(const TableGrid *part)
@@ -82,13 +117,41 @@ static bool all_fit(const GArray *parts)
 /* Returns the widest layout (an array of TableGrid) that fits on paper. */
 static GArray *fitting_parts(const Table *table)
 {
-    enum { MAX_CHARACTERS = 108, MIN_CHARACTERS = 48, STEP = 3 };
+    enum { MIN_CHARACTERS = 48, STEP = 3 };
     for (guint characters = MAX_CHARACTERS; characters > MIN_CHARACTERS; characters -= STEP) {
         g_autoptr(GArray) parts = grid_parts(table, characters);
         if (all_fit(parts))
             return g_steal_pointer(&parts);
     }
     return grid_parts(table, MIN_CHARACTERS);
+}
+
+/* Returns the widest layout that is one part of at most `room`; NULL if there is none. */
+static GArray *whole_within(const Table *table, double room)
+{
+    for (guint characters = 2 * MAX_CHARACTERS;;) {
+        g_autoptr(GArray) parts = grid_parts(table, characters);
+        const TableGrid *part = &g_array_index(parts, TableGrid, 0);
+        if (parts->len > 1 || part->spacing.word_width || (part->wraps_labels && table->annexes != ANNEXES_BELOW))
+            return NULL;
+        if (part_width(part) <= room)
+            return g_steal_pointer(&parts);
+        characters = grid_span_width(part, 0, part->count) - 1;
+    }
+}
+
+/* The same for a table with annexes, which it moves below their values if necessary, unless one page is then too short. */
+static GArray *whole_with_annexes(Table *table, double room)
+{
+    GArray *parts = whole_within(table, room);
+    if (parts || (room < LINE_WIDTH && 2 * table_rows(table) > TABLE_PAGE_LINES))
+        return parts;
+
+    table->annexes = ANNEXES_BELOW;
+    parts = whole_within(table, room);
+    if (!parts)
+        table->annexes = ANNEXES_BESIDE;
+    return parts;
 }
 
 /* ---- writing ---- */
@@ -127,7 +190,7 @@ static void enclose(GString *out, gsize start, const char *opening)
 
 static char alignment(const GridColumn *column)
 {
-    return column->is_left ? 'l' : 'r';
+    return grid_aligns_left(column) ? 'l' : 'r';
 }
 
 /* Returns false if there are none. */
@@ -172,9 +235,18 @@ static void write_headings(GString *out, const TableGrid *part)
     g_string_append(out, " \\\\\n");
 }
 
-/* A mark takes no room, and missing decimals do, so that the decimal points align. */
-static void write_number(GString *out, const TableCell *cell, const GridColumn *column)
+/* Begins a box of this estimated width, whose text may extend beyond it. */
+static void begin_box(GString *out, double width, char align)
 {
+    char number[G_ASCII_DTOSTR_BUF_SIZE];
+    g_string_append_printf(out, "\\makebox[%sem][%c]{", g_ascii_formatd(number, sizeof number, "%.2f", width / EM),
+                           align);
+}
+
+/* All rows have the same room for marks, and missing decimals take theirs, so that the decimal points align. */
+static void write_number(GString *out, const Table *table, const GridColumn *column, guint row)
+{
+    const TableCell *cell = table_cell(table, row, column->index);
     write_text(out, cell->text);
     if (*cell->mark) {
         bool is_raised = g_str_equal(cell->mark, "*"); /* by the font; a superscript would be below 7 pt */
@@ -186,6 +258,37 @@ static void write_number(GString *out, const TableCell *cell, const GridColumn *
     guint missing = grid_missing_decimals(column, cell->text);
     for (guint i = 0; i < missing; i++)
         g_string_append(out, i == 0 && !strchr(cell->text, '.') ? "\\ " : "\\enspace");
+    if (marks_width(table, column) > 0) {
+        begin_box(out, marks_width(table, column), 'l');
+        g_string_append_c(out, '}');
+    }
+}
+
+/* Writes a number with its annex, and returns the number of lines. */
+static guint write_value(GString *out, const Table *table, const GridColumn *column, guint row)
+{
+    g_autofree char *annex = grid_annex_text(table, column, row);
+    if (*annex && table->annexes == ANNEXES_BELOW) {
+        g_string_append(out, "\\begin{tabular}[t]{@{}r@{}}");
+        write_number(out, table, column, row);
+        g_string_append(out, "\\\\[-.5ex]\\scriptsize ");
+        write_text(out, annex);
+        g_string_append(out, "\\end{tabular}");
+        return 2;
+    }
+
+    if (column->annex == ANNEX_WORDS)
+        begin_box(out, cells_width(table, column), 'r');
+    write_number(out, table, column, row);
+    if (column->annex == ANNEX_WORDS) {
+        g_string_append(out, "}\\ ");
+        write_text(out, annex);
+    } else if (column->annex_width && table->annexes == ANNEXES_BESIDE) {
+        begin_box(g_string_append(out, "\\ "), annex_width(table, column), 'l');
+        write_text(out, annex);
+        g_string_append_c(out, '}');
+    }
+    return 1;
 }
 
 /* Returns the number of rows from this one on that share its label in the column. */
@@ -208,7 +311,8 @@ static guint write_row(GString *out, const TableGrid *part, guint row, guint abo
         if (c < repeated)
             continue;
         if (!column->is_left) {
-            write_number(out, table_cell(part->table, row, column->index), column);
+            guint lines = write_value(out, part->table, column, row);
+            height = MAX(height, lines);
             continue;
         }
 
@@ -292,16 +396,22 @@ static bool add_with_subheadings(GArray *tabulars, const Table *table)
     return parts->len == 1;
 }
 
-GArray *table_tabulars(const Table *table)
+GArray *table_tabulars(const Table *table, bool seeks_column)
 {
     GArray *tabulars = g_array_new(FALSE, FALSE, sizeof(Tabular));
     g_array_set_clear_func(tabulars, tabular_clear);
 
-    g_autoptr(GArray) parts = fitting_parts(table);
-    if (parts->len > 1 && add_with_subheadings(tabulars, table))
+    g_auto(Table) view = table_paper_view(table);
+    g_autofree char *legend = table_interval_legend(table);
+    g_autoptr(GArray) parts = legend && seeks_column ? whole_with_annexes(&view, TABLE_COLUMN_WIDTH) : NULL;
+    if (!parts && (legend || table->annexes != ANNEXES_APART))
+        parts = whole_with_annexes(&view, LINE_WIDTH);
+    if (!parts)
+        parts = fitting_parts(&view);
+    if (parts->len > 1 && add_with_subheadings(tabulars, &view))
         return tabulars;
 
     for (guint i = 0; i < parts->len; i++)
-        add_tabulars(tabulars, &g_array_index(parts, TableGrid, i), NULL);
+        add_tabulars(tabulars, &g_array_index(parts, TableGrid, i), table_heading_columns(table) ? table : NULL);
     return tabulars;
 }

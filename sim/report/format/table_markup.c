@@ -22,7 +22,15 @@ static void write_text(GString *out, const char *text, TableStyle style)
 /* Markdown has no spanning headings, so each column repeats that of its group.  Free the text. */
 static char *whole_heading(const GridColumn *column)
 {
-    return column->group ? g_strconcat(column->group, ":", column->heading, NULL) : g_strdup(column->heading);
+    g_autofree char *own = table_clean(column->heading);
+    return column->group ? g_strconcat(column->group, ":", own, NULL) : g_steal_pointer(&own);
+}
+
+static char *markdown_cell(const Table *table, const GridColumn *column, guint row)
+{
+    const TableCell *cell = table_cell(table, row, column->index);
+    g_autofree char *annex = grid_annex_text(table, column, row);
+    return g_strconcat(column->is_left ? cell->unbroken : cell->text, cell->mark, " ", annex, NULL);
 }
 
 /* pandoc makes the columns of a wide table as wide as their dashes, in proportion. */
@@ -34,23 +42,34 @@ static void write_dashes(GString *out, const GridColumn *column)
     guint width = MAX(MIN(column->width, MAX_WIDTH), layout_widest(words));
 
     g_autofree char *dashes = g_strnfill(width + PADDING, '-');
-    g_string_append_printf(out, "| %s%s ", dashes, column->is_left ? "" : ":");
+    g_string_append_printf(out, "| %s%s ", dashes, grid_aligns_left(column) ? "" : ":");
 }
 
 static void write_markdown_row(GString *out, const TableGrid *grid, guint row)
 {
     for (guint c = 0; c < grid->count; c++) {
         const GridColumn *column = &grid->columns[c];
-        g_autofree char *text = row ? grid_cell_text(grid->table, column, row) : whole_heading(column);
+        g_autofree char *text = row ? markdown_cell(grid->table, column, row) : whole_heading(column);
         g_string_append(out, c ? " | " : "| ");
         write_text(out, text, TABLE_MARKDOWN);
     }
     g_string_append(out, " |\n");
 }
 
+static void write_markdown_heading(GString *out, const TableGrid *grid, const char *text)
+{
+    g_string_append(out, "| **");
+    write_text(out, text, TABLE_MARKDOWN);
+    g_string_append(out, "** |");
+    for (guint c = 1; c < grid->count; c++)
+        g_string_append(out, " |");
+    g_string_append_c(out, '\n');
+}
+
 void table_write_markdown(const Table *table, GString *out)
 {
-    g_autoptr(GArray) parts = grid_parts(table, UNLIMITED);
+    g_auto(Table) view = table_paper_view(table);
+    g_autoptr(GArray) parts = grid_parts(&view, UNLIMITED);
     const TableGrid *grid = &g_array_index(parts, TableGrid, 0);
 
     write_markdown_row(out, grid, 0);
@@ -58,8 +77,12 @@ void table_write_markdown(const Table *table, GString *out)
         write_dashes(out, &grid->columns[c]);
     g_string_append(out, "|\n");
 
-    for (guint row = 1; row <= table_rows(table); row++)
+    for (guint row = 1; row <= table_rows(table); row++) {
+        const char *label = table_cell(table, row, 0)->text;
+        if (table_heading_columns(table) && (row == 1 || !g_str_equal(label, table_cell(table, row - 1, 0)->text)))
+            write_markdown_heading(out, grid, label);
         write_markdown_row(out, grid, row);
+    }
 }
 
 /* ---- HTML ---- */
@@ -72,7 +95,8 @@ static const char *alignment(const GridColumn *column)
 static void write_html_heading(GString *out, const GridColumn *column, bool has_two_rows)
 {
     g_string_append_printf(out, "<th%s%s>", alignment(column), has_two_rows ? " rowspan=\"2\"" : "");
-    write_text(out, column->heading, TABLE_HTML);
+    g_autofree char *heading = table_clean(column->heading);
+    write_text(out, heading, TABLE_HTML);
     g_string_append(out, "</th>");
 }
 
@@ -114,7 +138,9 @@ static void write_html_cell(GString *out, const TableCell *cell, const GridColum
 
 void table_write_html(const Table *table, GString *out)
 {
-    g_autoptr(GArray) parts = grid_parts(table, UNLIMITED);
+    Table apart = *table;
+    apart.annexes = ANNEXES_APART;
+    g_autoptr(GArray) parts = grid_parts(&apart, UNLIMITED);
     const TableGrid *grid = &g_array_index(parts, TableGrid, 0);
 
     g_string_append_printf(out, "<thead data-labels=\"%u\">\n", grid->labels);

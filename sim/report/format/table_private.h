@@ -11,6 +11,9 @@ typedef struct {
     char *mark;       /* a footnote symbol */
 } TableCell;
 
+/* Where a writer puts the text of an annex. */
+typedef enum { ANNEXES_APART, ANNEXES_BESIDE, ANNEXES_BELOW } AnnexPlace;
+
 struct Table {
     GArray *columns;   /* TableColumn */
     GArray *cells;     /* TableCell, row by row; row 0 has the headings */
@@ -18,6 +21,8 @@ struct Table {
     guint joined;      /* the number of last columns that must share a part */
     guint first_total; /* the row at which the totals begin, or 0 */
     GPtrArray *notes;  /* ResultNotice * */
+    AnnexPlace annexes;
+    const char *hint; /* of table_join_annexes() */
 };
 
 static inline guint table_columns(const Table *table)
@@ -35,6 +40,15 @@ static inline TableColumn *table_column_at(const Table *table, guint column)
 Table table_view(const Table *table, guint count);
 void table_view_clear(Table *view);
 G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(Table, table_view_clear)
+
+/* Returns 1 if the first column heads its rows, and leaves them another label; else 0. */
+static inline guint table_heading_columns(const Table *table)
+{
+    return table->labels > 1 && table_column_at(table, 0)->heads_rows;
+}
+
+/* Returns the view that Markdown and LaTeX show: the annexes are joined, and the column of headings is left out. */
+Table table_paper_view(const Table *table);
 
 static inline TableCell *table_cell(const Table *table, guint row, guint column)
 {

@@ -39,7 +39,7 @@ static guint put_heading(GPtrArray *lines, const TableGrid *part, guint c)
     g_autoptr(GPtrArray) texts = layout_wrap_cell(column->heading, column->width);
     for (guint i = 0; i < texts->len; i++) {
         guint space = column->width - MIN(column->width, layout_width(texts->pdata[i]));
-        put(lines, texts->len - 1 - i, column_x(part, c) + (column->is_left ? 0 : space), texts->pdata[i]);
+        put(lines, texts->len - 1 - i, column_x(part, c) + (grid_aligns_left(column) ? 0 : space), texts->pdata[i]);
     }
     return texts->len;
 }
@@ -85,7 +85,14 @@ static void write_row(GString *out, const TableGrid *part, guint row, guint omit
         g_autofree char *text = grid_cell_text(part->table, column, row);
         guint x = column_x(part, c);
 
-        if (!column->is_left) {
+        if (column->annex == ANNEX_WORDS) {
+            g_autofree char *words = grid_annex_text(part->table, column, row);
+            bool is_below = part->table->annexes == ANNEXES_BELOW;
+            put(lines, 0, is_below ? x : x + column->cell_width - layout_width(text),
+                is_below ? g_strchug(text) : text);
+            if (is_below)
+                put(lines, 1, x, words);
+        } else if (!column->is_left) {
             put(lines, 0, x + column->width + column->overhang - layout_width(text), text);
         } else if (layout_width(text) <= column->width) {
             put(lines, 0, x, text);
@@ -138,28 +145,42 @@ static void write_part(GString *out, const TableGrid *part, const Table *whole, 
     }
 }
 
+/* True if the table is one part without its first `lifted` columns. */
+static bool is_one_part(const Table *table, guint lifted, guint width, bool may_wrap_labels)
+{
+    g_auto(Table) rest = table_view(table, lifted);
+    g_autoptr(GArray) parts = grid_parts(&rest, width);
+    return parts->len == 1 && (may_wrap_labels || !g_array_index(parts, TableGrid, 0).wraps_labels);
+}
+
 /* Returns how many labels must become subheadings so that the table is not divided, or else so that its joined columns are
  * not.  The last label always remains.  Returns 0 if neither helps. */
 static guint labels_to_lift(const Table *table, guint width)
 {
-    int keeps_joined = -1;
+    for (guint lifted = 0; table->joined && lifted < table->labels; lifted++)
+        if (is_one_part(table, lifted, width, false))
+            return lifted;
+    if (table->joined && table->labels && is_one_part(table, table->labels - 1, width, true))
+        return table->labels - 1;
+
     for (guint lifted = 0; table->joined && lifted < table->labels; lifted++) {
         g_auto(Table) rest = table_view(table, lifted);
         g_autoptr(GArray) parts = grid_parts(&rest, width);
-        if (parts->len == 1)
-            return lifted;
-
         const TableGrid *last = &g_array_index(parts, TableGrid, parts->len - 1);
-        if (keeps_joined < 0 && last->count - last->labels >= table->joined)
-            keeps_joined = (int)lifted;
+        if (last->count - last->labels >= table->joined)
+            return lifted;
     }
-    return (guint)MAX(keeps_joined, 0);
+    return 0;
 }
 
 bool table_fits(const Table *table, guint width)
 {
-    g_autoptr(GArray) parts = grid_parts(table, width);
-    return parts->len == 1;
+    return is_one_part(table, table_heading_columns(table), width, false);
+}
+
+bool table_is_divided(const Table *table, guint width)
+{
+    return !is_one_part(table, labels_to_lift(table, width), width, true);
 }
 
 void table_write_screen(const Table *table, guint width, GString *out)

@@ -217,6 +217,16 @@ void cell_text_clear(CellText *cell)
     g_clear_pointer(&cell->interval, g_free);
 }
 
+char *value_joined_interval(const char *interval, bool is_below)
+{
+    GString *text = g_string_new(g_str_equal(interval, INTERVAL_EQUAL_RUNS) ? "in all runs" : interval);
+    if (!is_below)
+        g_string_append_c(g_string_prepend_c(text, '('), ')');
+    else if (!strstr(interval, "−")) /* a dash would look like a further sign */
+        g_string_replace(text, " to ", "–", 1);
+    return g_string_free(text, FALSE);
+}
+
 void table_add_value(Table *table, const CellText *cell, bool has_interval_column)
 {
     table_add_marked(table, cell->value, cell->mark);

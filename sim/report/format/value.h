@@ -11,6 +11,7 @@
 #include "report/format/table.h"
 
 #define INTERVAL_HEADING "95\u00a0%\u00a0confidence interval"
+#define INTERVAL_HINT "(95\u00a0%\u00a0interval)"
 #define RANGE_HEADING "range of the\u00a0runs"
 #define INTERVAL_EQUAL_RUNS "same in all runs"
 #define INTERVAL_EXACT "exact"
@@ -44,6 +45,9 @@ CellText value_missing(const char *reason);
 /* The difference of `value` to `base`, with its sign and at least the decimals of both.  An interval that excludes 0 is
  * seen to do so. */
 CellText value_difference(const Estimate *difference, double value, double base, Scale scale);
+
+/* Returns CellText.interval for the cell of its value: "(95.4 to 99.1)", or below the value "95.4–99.1".  Free it. */
+char *value_joined_interval(const char *interval, bool is_below);
 
 /* Adds the value with its mark to a table, and the interval as a second cell if the table has that column. */
 void table_add_value(Table *table, const CellText *cell, bool has_interval_column);

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* The part of the set-up that a caption needs: the number of nodes, their limits, what fails, and the deadline. */
+/* The part of the set-up that a caption needs: what fails, and the deadline. */
 #include <string.h>
 
 #include "report/format/layout.h"
@@ -301,18 +301,13 @@ static void add_cases(Description *setup, const SweepKey *cases)
 char *setup_caption(const Samples *samples, const GArray *variants, const GArray *points)
 {
     g_auto(Description) setup = description_new(samples, variants, points);
-    Range nodes = RANGE_EMPTY;
-    for (guint i = 0; i < setup.rows->len; i++)
-        range_add(&nodes, row_timeline(samples, *description_row(&setup, i))->nodes);
-    phrase_count(&setup, "The network has ", nodes, "node");
-    if (!setup.text->len)
-        g_string_append(setup.text, "The number of nodes is not recorded");
-
-    caption_add_limits(&setup);
-
     if (sweep_cases(samples))
         add_cases(&setup, sweep_cases(samples));
     else
         add_conditions(&setup);
-    return g_strconcat(setup.text->str, ".", NULL);
+
+    /* Each phrase follows a separator of two characters. */
+    char *text = g_strconcat(setup.text->str + strlen("; "), ".", NULL);
+    *text = g_ascii_toupper(*text);
+    return text;
 }

@@ -19,18 +19,9 @@ GPtrArray *setup_terse_fields(const Samples *samples, bool is_brief);
 /* The fields from Network to Variants, without Sweep, for samples_of_plan(). */
 GPtrArray *setup_planned_fields(const Samples *samples, bool is_brief);
 
-/* Returns the number of nodes and the failures, with a sentence for each case.  It covers only these variants and sweep points
+/* Returns the loss, the failures and the deadline, with a sentence for each case.  It covers only these variants and sweep points
  * (arrays of guint; NULL or empty: all). */
 char *setup_caption(const Samples *samples, const GArray *variants, const GArray *points);
-
-typedef struct {
-    const char *label; /* of a variant; NULL if the text is a sentence on all of them */
-    char *text;        /* such as "6 random neighbors, flooding", without a full stop */
-} VariantDefinition;
-
-/* Defines these variants (guint) of a multicast study for a caption.  The array of VariantDefinition is empty if that
- * would take too many words.  Free it. */
-GArray *setup_definitions(const Samples *samples, const GArray *variants);
 
 /* Says what a failure does, but not when, such as "20 % of the nodes crash"; NULL if its kind varies.  Free the text. */
 char *setup_failure_name(const Samples *samples, const GArray *variants, const GArray *points, const char *title);

@@ -218,11 +218,6 @@ G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(VariantLines, variant_lines_clear)
 /* True if a phrase is from KEY_CONTRASTS, and describes a key that the variant has written. */
 bool contrast_is_written(const Ini *settings, const Phrase *phrase);
 
-/* ---- caption_limits.c ---- */
-
-/* Appends the bandwidths, service times and heartbeats that the scenario has written. */
-void caption_add_limits(Description *setup);
-
 /* ---- unchanged.c ---- */
 
 /* Replaces each empty line (char *) of a variant by its values of the keys in settings_differing(). */

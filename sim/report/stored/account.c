@@ -142,16 +142,28 @@ const char *account_shared_item(const Samples *samples, const char *sender)
     return item_in(settings_shared(samples, NULL), sender);
 }
 
+bool account_consumers_compete(const Samples *samples, RowId row)
+{
+    const double rounding = 1e-9;
+    return account_count(samples, row, ACCOUNT_ADDRESSED, NULL) >
+           account_count(samples, row, ACCOUNT_PLANNED, NULL) * (1 + rounding);
+}
+
 const char *account_words(const Samples *samples, const char *declared)
 {
-    const char *item = declared ? account_shared_item(samples, NULL) : NULL;
-    if (!item)
-        return g_intern_string(declared);
+    if (!declared)
+        return NULL;
 
-    g_autofree char *items = g_strconcat(item, "s", NULL);
     g_autoptr(GString) words = g_string_new(declared);
-    g_string_replace(words, "calls or messages", items, 0);
-    g_string_replace(words, "call or message", item, 0);
+    if (strstr(declared, HEADLINE_ANY_WINDOW))
+        g_string_replace(words, HEADLINE_ANY_WINDOW, headline_window_words(samples), 0);
+
+    const char *item = account_shared_item(samples, NULL);
+    if (item) {
+        g_autofree char *items = g_strconcat(item, "s", NULL);
+        g_string_replace(words, "calls or messages", items, 0);
+        g_string_replace(words, "call or message", item, 0);
+    }
     return g_intern_string(words->str);
 }
 

@@ -27,6 +27,9 @@ GPtrArray *account_senders(const Samples *samples, RowId row);
 /* The same for the consumers that complete items.  Relays are not among them. */
 GPtrArray *account_consumers(const Samples *samples, RowId row);
 
+/* True if they share the work, so that a message is addressed to several, but only one has to process it. */
+bool account_consumers_compete(const Samples *samples, RowId row);
+
 /* Returns a sentence on what the overall ratio and time cover; NULL if no row has several senders. */
 const char *account_pooling(const Samples *samples);
 
@@ -37,8 +40,8 @@ const char *account_item(const Samples *samples, RowId row, const char *sender);
 const char *account_shared_item(const Samples *samples, const char *sender);
 
 /* The declared label or help of a metric, quantity or series says "call or message", or "calls or messages", where it
- * means what a sender plans.  Returns it with the common item in that place, if there is one.  The text is interned, or
- * NULL if `declared` is. */
+ * means what a sender plans.  Returns it with the common item in that place, if there is one, and with the length of the
+ * worst window.  The text is interned, or NULL if `declared` is. */
 const char *account_words(const Samples *samples, const char *declared);
 
 /* Returns "metric[section]", or `metric` if `section` is NULL.  The text is interned. */

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "report/format/layout.h"
+#include "scenario/cases.h"
 
 /* Returns "10 min" for "exponential(10 min)"; NULL for any other value.  The text is never freed. */
 static const char *exponential_mean(const SweepValue *value)
@@ -50,5 +51,6 @@ char *sweep_column_heading(const SweepKey *key)
 void sweep_column_add(Table *table, const SweepKey *key)
 {
     g_autofree char *heading = sweep_column_heading(key);
-    table_column(table, key->numeric ? 'r' : 'l', heading, "");
+    TableColumn column = { .align = key->numeric ? 'r' : 'l', .heads_rows = g_str_equal(key->key, CASE_KEY) };
+    table_add_column(table, column, heading);
 }

@@ -2,12 +2,12 @@
 /* The table of `[scenario] answer`, which replaces the default tables. */
 #include "core/units.h"
 #include "report/answer/answer.h"
+#include "report/format/layout.h"
 #include "report/stored/account.h"
 #include "report/stored/headline.h"
 #include "report/stored/look_up.h"
 #include "report/stored/settings.h"
 #include "report/stored/work.h"
-#include "report/summary/blocks.h"
 #include "report/summary/builder_private.h"
 #include "report/summary/messaging.h"
 
@@ -59,18 +59,22 @@ GPtrArray *summary_answer_metrics(const Samples *samples, bool by_sender)
     return metrics;
 }
 
-/* The last columns lose their intervals first. */
-static void fit_width(const TableBuilder *builder, guint width)
+/* Names the metrics of these columns (SummaryColumn *).  The text is interned. */
+static const char *caption_of(const Samples *samples, const GPtrArray *columns)
 {
-    for (guint c = builder->columns->len; c-- > 0;) {
-        g_autoptr(Table) table = summary_make_table(builder->summary, builder->columns);
-        if (table_fits(table, width))
-            return;
-        ((SummaryColumn *)builder->columns->pdata[c])->has_intervals = false;
+    g_autoptr(GPtrArray) nouns = g_ptr_array_new();
+    for (guint c = 0; c < columns->len; c++) {
+        const char *metric = ((const SummaryColumn *)columns->pdata[c])->metric;
+        g_autofree char *noun = measure_noun(headline_ratio_period(samples, metric) ? "delivery_ratio" : metric);
+        add_once(nouns, account_words(samples, noun));
     }
+
+    g_autofree char *list = layout_list(nouns);
+    *list = g_ascii_toupper(*list);
+    return g_intern_string(list);
 }
 
-bool answer_add_table(Summary *summary, guint width, guint *marks)
+bool answer_add_table(Summary *summary, guint *marks)
 {
     const Samples *samples = summary->samples;
     g_autoptr(GPtrArray) metrics = summary_answer_metrics(samples, true);
@@ -78,21 +82,18 @@ bool answer_add_table(Summary *summary, guint width, guint *marks)
         return false;
 
     TableBuilder builder = builder_begin(summary);
+    if (headline_has_window(samples) && !exchange_leads_with_work(samples))
+        multicast_add_ratios(&builder);
     for (guint i = 0; i < metrics->len; i++)
         builder_add(&builder, metrics->pdata[i], COLUMN_INTERVALS);
-    if (headline_has_window(samples) && !exchange_leads_with_work(samples)) {
-        g_autofree char *heading = g_strdup_printf("delivery ratio, %s (%%)", headline_window_words(samples));
-        column_rename(builder.columns->pdata[0], NULL, heading);
-    }
-    if (width)
-        fit_width(&builder, width);
+    builder_name_periods(&builder);
 
-    SummaryTable *table = builder_end_table(&builder, "answer", "The metrics that the scenario asks for");
+    SummaryTable *table = builder_end_table(&builder, "answer", caption_of(samples, builder.columns));
     table->is_headline = true;
     if (work_is_measured(samples))
         messaging_explain_reading(samples, table->footnotes);
     if (samples_has_value(samples, "delivery_ratio")) {
-        notes_on_intervals(summary, table->footnotes);
+        notes_on_intervals(summary, table);
         notes_on_reading(samples, table->footnotes);
     }
 

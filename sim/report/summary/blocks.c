@@ -55,14 +55,14 @@ static void add_headings(Table *table, const Samples *samples, const SummaryColu
     const char *value =
         metric_text(measure_find(column->metric ? column->metric : ""), METRIC_HISTOGRAM) ? "value" : "mean";
     if (column->group)
-        table_column(table, 'r', column->group, column->heading);
+        table_group_column(table, column->group, column->heading);
     else if (column->metric && is_interruption(column->metric) && !column->has_intervals)
         table_add_column(table, (TableColumn){ .align = 'r', .hyphen = sizeof "inter" - 1 }, column->heading);
     else
         table_column(table, column->is_text ? 'l' : 'r', column->heading, column->has_intervals ? value : "");
 
     if (column->has_intervals)
-        table_column(table, 'l', column->group ? column->group : column->heading, cell_interval_heading(samples));
+        table_annex_column(table, ANNEX_INTERVAL, cell_interval_heading(samples));
 }
 
 /* The marks of a row follow its variant, or else its first number. */
@@ -109,6 +109,10 @@ Table *summary_make_table(const Summary *summary, const GPtrArray *columns)
     for (guint c = 0; c < columns->len; c++)
         add_headings(table, samples, columns->pdata[c]);
 
+    /* Below the heading of the three ratios, an interval has no room for one of its own. */
+    if (columns->len && headline_has_window(samples) && ((const SummaryColumn *)columns->pdata[0])->group)
+        table_join_annexes(table, cells_show_ranges(samples) ? "(range of the" NO_BREAK "runs)" : INTERVAL_HINT);
+
     for (guint i = 0; i < summary->rows->len; i++)
         add_row(table, summary, columns, i);
     return table;
@@ -119,7 +123,7 @@ static void add_table(Document *document, const Summary *summary, const SummaryT
     Summary view = summary_with_rows_of(summary, table);
     Table *cells = summary_make_table(&view, table->columns);
     table_add_notes(cells, table->footnotes);
-    if (summary->omits_details)
+    if (summary->width)
         table_join_last_columns(cells, 1); /* so that a screen rather lifts the labels than divides the table */
 
     document_table(document, has_title ? table->caption : NULL, cells);
@@ -170,11 +174,12 @@ void summary_add_caption(Document *document, const Samples *samples)
     document_table_caption(document, caption);
 }
 
-Document *summary_main_table(const Summary *summary)
+Document *summary_main_table(const Samples *samples)
 {
+    g_autoptr(Summary) summary = summary_for_screen(samples, SUMMARY_PAPER);
     Document *document = document_new();
     add_table(document, summary, first_table(summary), true);
-    summary_add_caption(document, summary->samples);
+    summary_add_caption(document, samples);
     document_table_label(document, "");
     return document;
 }
@@ -202,8 +207,11 @@ static void add_next_commands(Document *document, const Summary *summary, const 
     g_autofree char *plugins = plugin_options_here(samples->db);
     const char *source = files ? files : stored;
 
-    const char *hint = summary->omits_details && !files ? " The option --details adds further tables." : "";
-    document_closing(document, "The results are in %s.%s", directory, hint);
+    const char *further = summary->has_answer ? "further tables" : "more";
+    if (summary->omits_details && !files)
+        document_closing(document, "The results are in %s. The option --details adds %s.", directory, further);
+    else
+        document_closing(document, "The results are in %s.", directory);
     document_command(document, "draw the figures", "banyan plot %s%s", source, plugins);
     if (samples->variants->len > 1)
         document_command(document, "test the differences", "banyan compare %s%s", source, plugins);
@@ -214,7 +222,8 @@ static void add_next_commands(Document *document, const Summary *summary, const 
     if (has_incomplete_work(samples))
         document_command(document, "explain what was not completed", "banyan why %s%s", stored, plugins);
     if (files && summary->omits_details)
-        document_command(document, "show further tables", "banyan run %s%s --details", source, plugins);
+        document_command(document, summary->has_answer ? "show further tables" : "show further columns",
+                         "banyan run %s%s --details", source, plugins);
     else if (files)
         document_command(document, "show all metrics", "banyan run %s%s --all", source, plugins);
     document_command(document, "define the columns", "banyan explain summary");
@@ -224,12 +233,11 @@ Document *summary_document(const Summary *summary, const Goals *goals, const cha
 {
     const Samples *samples = summary->samples;
     Document *document = document_new();
-    setup_add_fields(document, samples, summary->omits_details ? setup_terse_fields : setup_fields);
+    setup_add_fields(document, samples, summary->has_answer && summary->width ? setup_terse_fields : setup_fields);
     if (!samples->metrics->len)
         return document;
 
-    summary_add_tables(document, summary,
-                       summary->tables->len > 1 || (headline_has_window(samples) && !summary->has_answer));
+    summary_add_tables(document, summary, summary->tables->len > 1);
     summary_add_details(document, summary);
     traffic_add_to_document(document, samples);
     goals_add_sentence(document, goals, true);

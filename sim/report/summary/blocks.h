@@ -22,11 +22,11 @@ void summary_add_tables(Document *document, const Summary *summary, bool have_ti
 /* Adds the tables that `answer` has replaced. */
 void summary_add_details(Document *document, const Summary *summary);
 
-/* Gives the table that was added last a caption with the runs and the set-up. */
+/* Gives the table that was added last a caption with the runs and the failures. */
 void summary_add_caption(Document *document, const Samples *samples);
 
-/* Returns the main table alone, with the set-up in its caption, for the user's own paper. */
-Document *summary_main_table(const Summary *summary);
+/* Returns the main table alone, with the runs and the failures in its caption, for the user's own paper. */
+Document *summary_main_table(const Samples *samples);
 
 /* Describes all of the summary but its notices.  `goals` may be NULL.  `files` names the scenario for a shell,
  * if that is enough to find `directory`; otherwise it is NULL. */

@@ -3,6 +3,7 @@
 
 #include "core/metric_text.h"
 #include "report/format/layout.h"
+#include "report/summary/blocks.h"
 
 TableBuilder builder_begin(Summary *summary)
 {
@@ -64,6 +65,50 @@ void builder_add_group(TableBuilder *builder, const char *group)
     }
 }
 
+void builder_name_periods(TableBuilder *builder)
+{
+    for (guint c = 0; c < builder->columns->len; c++) {
+        SummaryColumn *column = builder->columns->pdata[c];
+        if (column->metric && !column->group)
+            column->group = cell_period(builder->samples, column->metric);
+    }
+}
+
+/* ---- details ---- */
+
+bool builder_omits_detail(TableBuilder *builder)
+{
+    builder->summary->omits_details |= builder->summary->width > 0;
+    return builder->summary->width > 0;
+}
+
+bool builder_fits(const TableBuilder *builder)
+{
+    guint width = builder->summary->width;
+    if (!width || width == SUMMARY_PAPER)
+        return true;
+
+    g_autoptr(Table) table = summary_make_table(builder->summary, builder->columns);
+    return table_fits(table, width);
+}
+
+/* The last columns go first. */
+static void fit_width(TableBuilder *builder)
+{
+    bool is_for_paper = builder->summary->width == SUMMARY_PAPER;
+    for (guint c = builder->columns->len; c-- > 0;) {
+        const SummaryColumn *column = builder->columns->pdata[c];
+        if (column->is_optional && (is_for_paper || !builder_fits(builder)) && builder_omits_detail(builder))
+            g_ptr_array_remove_index(builder->columns, c);
+    }
+
+    for (guint c = builder->columns->len; c-- > 0;) {
+        SummaryColumn *column = builder->columns->pdata[c];
+        if (column->has_intervals && !builder_fits(builder) && builder_omits_detail(builder))
+            column->has_intervals = false;
+    }
+}
+
 /* ---- tables ---- */
 
 static void explain_zeros(TableBuilder *builder, GPtrArray *footnotes)
@@ -84,6 +129,7 @@ SummaryTable *builder_end_table(TableBuilder *builder, const char *subject, cons
     if (!builder->columns->len)
         return NULL;
 
+    fit_width(builder);
     SummaryTable *table = g_new(SummaryTable, 1);
     *table = (SummaryTable){ .caption = caption, .subject = subject, .columns = builder->columns };
     builder->columns = g_ptr_array_new_with_free_func(column_free);

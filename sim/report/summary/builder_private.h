@@ -30,18 +30,29 @@ void builder_add_unless_zero(TableBuilder *builder, const char *metric, guint op
 /* Adds the metrics that declare this group (METRIC_SUMMARY).  One that has no total gets a column per section. */
 void builder_add_group(TableBuilder *builder, const char *group);
 
-/* Makes a table of the columns that were added since the last one.  Returns NULL if there are none. */
+/* True if a screen leaves out a detail.  The summary then says so. */
+bool builder_omits_detail(TableBuilder *builder);
+
+/* If the results lead with a window, heads the columns that cover the whole stream with these words. */
+void builder_name_periods(TableBuilder *builder);
+
+/* True if the screen has room for the columns so far. */
+bool builder_fits(const TableBuilder *builder);
+
+/* Leaves out the optional columns, and then the intervals, as far as necessary.  Makes a table of the columns that were added since the last one.  Returns NULL if there are none. */
 SummaryTable *builder_end_table(TableBuilder *builder, const char *subject, const char *caption);
 
 /* ---- answer_table.c ---- */
 
-/* Returns false if the scenario has no `answer`.  Unless `width` is 0, it omits the intervals that a screen has no room for.
- * Sets *marks to those of the table. */
-bool answer_add_table(Summary *summary, guint width, guint *marks);
+/* Returns false if the scenario has no `answer`.  Sets *marks to those of the table. */
+bool answer_add_table(Summary *summary, guint *marks);
 
 /* ---- multicast.c ---- */
 
 void multicast_add_tables(TableBuilder *builder);
+
+/* For results with a window: adds its three delivery ratios below one heading. */
+void multicast_add_ratios(TableBuilder *builder);
 
 /* ---- plotted.c ---- */
 

@@ -102,10 +102,17 @@ char *cell_heading(const Samples *samples, const char *metric, Scale scale)
     g_autoptr(GString) heading = g_string_new("");
     if (object)
         g_string_printf(heading, "%s: ", object);
-    g_string_append(heading, own_heading ? own_heading : account_words(samples, label));
+    g_string_append(heading, account_words(samples, own_heading ? own_heading : label));
     if (*scale.unit)
         g_string_append_printf(heading, " (%s)", scale.unit);
     return table_clean(heading->str);
+}
+
+const char *cell_period(const Samples *samples, const char *metric)
+{
+    bool is_like_cost = measure_is_pooled(metric) || g_str_equal(metric, "late_ratio");
+    return headline_covers_more(samples, metric) || (is_like_cost && headline_has_window(samples)) ? HEADLINE_STREAM
+                                                                                                   : NULL;
 }
 
 const char *cell_interval_heading(const Samples *samples)

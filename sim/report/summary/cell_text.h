@@ -10,6 +10,9 @@ Scale cell_scale(const Samples *samples, const char *metric);
 /* The metric in words, followed by the unit of `scale`, if it has one.  Free the text. */
 char *cell_heading(const Samples *samples, const char *metric, Scale scale);
 
+/* Returns "whole stream" for a metric or cost that needs these words beside the columns of a window; else NULL. */
+const char *cell_period(const Samples *samples, const char *metric);
+
 /* The value with its interval and its own marks, or the reason why there is none.  The marks of the row
  * (marks_of_row()) are left out. */
 CellText cell_text(const Samples *samples, RowId row, const char *metric, Scale scale);

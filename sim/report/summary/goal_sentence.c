@@ -91,12 +91,15 @@ const char *goal_difference_to_tables(const Samples *samples, const Expect *goal
 char *goal_limit_text(const Samples *samples, const Expect *goal)
 {
     static const char *const bounds[] = {
-        [EXPECT_LT] = "less than", [EXPECT_LE] = "at most", [EXPECT_GT] = "more than", [EXPECT_GE] = "at least"
+        [EXPECT_LT] = "less than", [EXPECT_LE] = "at most",    [EXPECT_GT] = "more than", [EXPECT_GE] = "at least",
+        [EXPECT_EQ] = "exactly",   [EXPECT_NE] = "other than", [EXPECT_WITHIN] = "from",
     };
     Scale scale = cell_scale(samples, goal->metric);
     g_autofree char *number = goal_digits(goal->value, scale);
     g_autofree char *limit = value_with_unit(number, scale);
-    return g_strconcat(bounds[goal->op], " ", limit, NULL);
+    g_autofree char *high = goal->op == EXPECT_WITHIN ? goal_digits(goal->high, scale) : NULL;
+    g_autofree char *end = high ? value_with_unit(high, scale) : NULL;
+    return g_strconcat(bounds[goal->op], " ", limit, end ? " to " : NULL, end, NULL);
 }
 
 /* `previous` may be NULL.  After "a ratio of at least 95 % and", a bare "at most 4" would seem to limit the ratio. */

@@ -3,46 +3,65 @@
 
 #include <math.h>
 
+#include "core/metric_text.h"
 #include "report/format/layout.h"
 #include "report/judge/flaw.h"
 #include "report/goal/sentences.h"
+#include "report/stored/account.h"
 #include "report/stored/headline.h"
 #include "report/stored/sweep_mean.h"
 #include "report/stored/sweep_scope.h"
 #include "report/summary/blocks.h"
 #include "report/summary/goal_sentence.h"
 #include "report/summary/summary_private.h"
+#include "scenario/own/time_metrics.h"
 
 #define CHANCE_MARK "?"
 #define WINDOW_MARK "#"
-#define NEXT_LINE " " LINE_BREAK " "
 
 static const char *case_name(const Samples *samples, RowId row)
 {
     return sweep_cell_text(samples, row.point, (guint)sweep_find(samples, sweep_cases(samples)->key));
 }
 
-/* ---- headings ---- */
+/* ---- the list above the table ---- */
 
-static void add_headings(Table *table, const Goals *goals, const Goal *goal)
+/* Returns the quoted names (char *) of the cases in which a goal covers some variant.  Free the array. */
+static GPtrArray *covered_cases(const Goals *goals, const Goal *goal)
+{
+    const Samples *samples = goals->samples;
+    GPtrArray *names = g_ptr_array_new_with_free_func(g_free);
+    for (guint point = 0; sweep_cases(samples) && point < samples->points->len; point++) {
+        bool is_covered = false;
+        for (guint v = 0; v < samples->variants->len; v++)
+            is_covered |= goal_verdict(goals, goal, (RowId){ v, point }) != NULL;
+        if (is_covered)
+            g_ptr_array_add(names, g_strdup_printf("\"%s\"", case_name(samples, (RowId){ 0, point })));
+    }
+    return names;
+}
+
+/* Such as `latency p99 at most 200 ms, in case "burst"`.  Free the text. */
+static char *definition_of(const Goals *goals, const Goal *goal)
 {
     const Samples *samples = goals->samples;
     const Expect *expect = goal->expect;
-    g_autofree char *metric = column_heading(samples, expect->metric);
+    g_autofree char *noun = measure_noun(expect->metric);
     g_autofree char *limit = goal_limit_text(samples, expect);
-    g_autoptr(GString) heading = g_string_new("");
-    g_string_printf(heading, "%s" NEXT_LINE "%s%s" NEXT_LINE "%s", expect->name, metric,
-                    goal_difference_to_tables(samples, expect), limit);
 
-    GoalCell first = goal_cell(goals, goal, 0);
-    if (first.cases > 1)
-        g_string_append(heading, NEXT_LINE "in every case");
-    else if (first.cases && samples->points->len > 1)
-        g_string_append_printf(heading, NEXT_LINE "in case %s", case_name(samples, first.worst.row));
+    /* The name of within() ends with a limit of its own. */
+    GString *text = g_string_new("");
+    if (isnan(time_metric_limit(expect->metric)))
+        g_string_printf(text, "%s %s", account_words(samples, noun), limit);
+    else
+        g_string_printf(text, "%s %s", limit, account_words(samples, noun));
+    g_string_append(text, goal_difference_to_tables(samples, expect));
 
-    const char *unit = cell_scale(samples, expect->metric).unit;
-    table_column(table, 'r', heading->str, *unit ? unit : "value");
-    table_column(table, 'l', heading->str, "verdict");
+    g_autoptr(GPtrArray) cases = covered_cases(goals, goal);
+    g_autofree char *list = layout_list(cases);
+    if (cases->len && cases->len < samples->points->len)
+        g_string_append_printf(text, ", in case%s %s", cases->len > 1 ? "s" : "", list);
+    return g_string_free(text, FALSE);
 }
 
 /* ---- cells ---- */
@@ -85,13 +104,22 @@ static guint add_value(Table *table, const Samples *samples, const Expect *goal,
     return marks;
 }
 
-static void add_verdict(Table *table, const Samples *samples, const GoalCell *cell)
+/* Returns " in burst" or " in 2 cases" if only some cases miss the goal, and else "".  Free the text. */
+static char *missed_cases_text(const Samples *samples, const GoalCell *cell)
+{
+    if (!cell->missed_cases || cell->missed_cases == cell->cases)
+        return g_strdup("");
+    if (cell->missed_cases == 1)
+        return g_strdup_printf(" in %s", case_name(samples, cell->worst.row));
+    return g_strdup_printf(" in %u cases", cell->missed_cases);
+}
+
+static void add_verdict(Table *table, const Samples *samples, const GoalCell *cell, bool names_cases)
 {
     g_autoptr(GString) text = g_string_new(goal_verdict_names[cell->verdict]);
-    if (cell->missed_cases == 1 && cell->cases > 1)
-        g_string_append_printf(text, " in %s", case_name(samples, cell->worst.row));
-    else if (cell->missed_cases && cell->missed_cases < cell->cases)
-        g_string_append_printf(text, " in %u cases", cell->missed_cases);
+    g_autofree char *cases = missed_cases_text(samples, cell);
+    if (names_cases)
+        g_string_append(text, cases);
 
     bool may_be_chance = cell->missed_cases && !cell->is_miss_proven;
     table_add_marked(table, text->str, may_be_chance ? CHANCE_MARK : "");
@@ -99,8 +127,21 @@ static void add_verdict(Table *table, const Samples *samples, const GoalCell *ce
         table_note(table, CHANCE_MARK, "More or longer runs could turn this miss.");
 }
 
+/* True if more or longer runs could turn each of the misses of a variant. */
+static bool misses_only_by_chance(const Goals *goals, guint variant)
+{
+    bool has_miss = false;
+    for (guint i = 0; i < goals->all->len; i++) {
+        GoalCell cell = goal_cell(goals, goals->all->pdata[i], variant);
+        if (cell.missed_cases && cell.is_miss_proven)
+            return false;
+        has_miss |= cell.missed_cases > 0;
+    }
+    return has_miss;
+}
+
 /* Returns the marks of its values. */
-static guint add_row(Table *table, const Goals *goals, guint variant)
+static guint add_row(Table *table, const Goals *goals, guint variant, bool names_cases)
 {
     const Samples *samples = goals->samples;
     if (samples->variants->len > 1)
@@ -111,11 +152,13 @@ static guint add_row(Table *table, const Goals *goals, guint variant)
         const Goal *goal = goal_shown(goals, i);
         GoalCell cell = goal_cell(goals, goal, variant);
         marks |= add_value(table, samples, goal->expect, &cell);
-        add_verdict(table, samples, &cell);
+        add_verdict(table, samples, &cell, names_cases);
     }
 
+    GoalVerdict verdict = goals_of_variant(goals, variant);
     if (goals->shown->len > 1)
-        table_add(table, goal_verdict_names[goals_of_variant(goals, variant)]);
+        table_add_marked(table, goal_verdict_names[verdict],
+                         verdict == GOAL_MISSED && misses_only_by_chance(goals, variant) ? CHANCE_MARK : "");
     return marks;
 }
 
@@ -146,6 +189,72 @@ static void explain_misses(Table *table, const Goals *goals, const Goal *goal)
     table_note(table, "", "\"%s\" is missed: %s.", goal->expect->name, list);
 }
 
+/* Returns " only in burst by tree and mesh", for the variants from `first` on that have its text in `cases`.  Empties these
+ * texts.  Free the result. */
+static char *take_same_cases(const Samples *samples, GPtrArray *cases, guint first)
+{
+    g_autofree char *own = g_strdup(cases->pdata[first]);
+    g_autoptr(GPtrArray) names = g_ptr_array_new();
+    for (guint v = first; v < cases->len; v++) {
+        if (!g_str_equal(cases->pdata[v], own))
+            continue;
+        g_ptr_array_add(names, (gpointer)samples_label(samples, v));
+        *(char *)cases->pdata[v] = '\0';
+    }
+
+    g_autofree char *list = layout_list(names);
+    return g_strconcat(own, cases->len > 1 ? " by " : NULL, list, NULL);
+}
+
+/* Returns what a cell does not say about its cases, as " only in burst" or " most in burst"; or "".  Free the text. */
+static char *unnamed_cases_text(const Samples *samples, const GoalCell *cell, bool names_cases)
+{
+    g_autofree char *some = missed_cases_text(samples, cell);
+    if (*some)
+        return names_cases ? g_strdup("") : g_strconcat(" only", some, NULL);
+
+    RowId worst = cell->worst.row;
+    for (guint point = 0; cell->missed_cases > 1 && point < samples->points->len; point++)
+        if (fabs(samples_value(samples, (RowId){ worst.variant, point }, cell->worst.metric) -
+                 samples_value(samples, worst, cell->worst.metric)) > 0)
+            return g_strconcat(" most in ", case_name(samples, worst), NULL);
+    return g_strdup("");
+}
+
+static void explain_cases(Table *table, const Goals *goals, const Goal *goal, bool names_cases)
+{
+    g_autoptr(GPtrArray) cases = g_ptr_array_new_with_free_func(g_free);
+    for (guint v = 0; v < goals->samples->variants->len; v++) {
+        GoalCell cell = goal_cell(goals, goal, v);
+        g_ptr_array_add(cases, unnamed_cases_text(goals->samples, &cell, names_cases));
+    }
+
+    g_autoptr(GPtrArray) clauses = g_ptr_array_new_with_free_func(g_free);
+    for (guint v = 0; v < cases->len; v++)
+        if (*(const char *)cases->pdata[v])
+            g_ptr_array_add(clauses, take_same_cases(goals->samples, cases, v));
+
+    g_autofree char *list = layout_join(clauses, ";", ";");
+    if (clauses->len)
+        table_note(table, "", "\"%s\" is missed%s.", goal->expect->name, list);
+}
+
+static void explain_metric(Table *table, const char *metric)
+{
+    const char *definition = metric_text(measure_find(metric), METRIC_FOOTNOTE);
+    if (definition)
+        table_note(table, "", "%s", definition);
+}
+
+static void explain_lack_of_winner(Table *table, const Goals *goals)
+{
+    for (guint v = 0; v < goals->samples->variants->len; v++)
+        if (goals_of_variant(goals, v) != GOAL_MISSED)
+            return;
+    if (goals->samples->variants->len > 1)
+        table_note(table, "", "No variant meets %s.", goals->all->len > 1 ? "all goals" : "the goal");
+}
+
 static void explain_doubts(Table *table, const Goals *goals)
 {
     const Samples *samples = goals->samples;
@@ -163,15 +272,24 @@ static void explain_doubts(Table *table, const Goals *goals)
 
 /* ---- the table ---- */
 
-void goal_table_add(Document *document, const Goals *goals)
+static void add_headings(Table *table, const Samples *samples, const Expect *goal)
+{
+    const char *unit = cell_scale(samples, goal->metric).unit;
+    g_autofree char *heading = *unit ? g_strdup_printf("%s (%s)", goal->name, unit) : g_strdup(goal->name);
+    table_column(table, 'r', heading, "value");
+    table_annex_column(table, ANNEX_WORDS, "verdict");
+}
+
+static Table *table_of(const Goals *goals, bool names_cases)
 {
     const Samples *samples = goals->samples;
     Table *table = table_new("");
+    table_join_annexes(table, NULL);
     table_set_labels(table, samples->variants->len > 1);
     if (samples->variants->len > 1)
         table_column(table, 'l', "variant", "");
     for (guint i = 0; i < goals->shown->len; i++)
-        add_headings(table, goals, goal_shown(goals, i));
+        add_headings(table, samples, goal_shown(goals, i)->expect);
     if (goals->shown->len > 1)
         table_column(table, 'l', "all goals", "");
 
@@ -179,20 +297,50 @@ void goal_table_add(Document *document, const Goals *goals)
     for (GoalVerdict verdict = GOAL_MET; verdict <= GOAL_MISSED; verdict++)
         for (guint v = 0; v < samples->variants->len; v++)
             if (goals_of_variant(goals, v) == verdict)
-                marks |= add_row(table, goals, v);
+                marks |= add_row(table, goals, v, names_cases);
 
     g_autoptr(GPtrArray) notes = notices_new();
     marks_explain(samples, marks, notes);
     table_add_notes(table, notes);
+    explain_lack_of_winner(table, goals);
+    for (guint i = 0; i < goals->shown->len; i++)
+        explain_cases(table, goals, goal_shown(goals, i), names_cases);
     for (guint i = 0; i < goals->shown->len; i++)
         explain_misses(table, goals, goal_shown(goals, i));
-    explain_doubts(table, goals);
-
-    bool has_worst_case = false;
     for (guint i = 0; i < goals->shown->len; i++)
-        has_worst_case |= goal_cell(goals, goal_shown(goals, i), 0).cases > 1;
-    document_table(document, has_worst_case ? "Goals, each with the value of its worst case" : "Goals", table);
+        explain_metric(table, goal_shown(goals, i)->expect->metric);
+    explain_doubts(table, goals);
+    return table;
+}
+
+/* What fits on a screen also fits on paper. */
+static Table *fitting_table(const Goals *goals)
+{
+    g_autoptr(Table) table = table_of(goals, true);
+    if (table_fits(table, SCREEN_WIDTH))
+        return g_steal_pointer(&table);
+
+    Table *brief = table_of(goals, false);
+    if (table_is_divided(brief, SCREEN_WIDTH))
+        table_stack_annexes(brief);
+    return brief;
+}
+
+void goal_table_add(Document *document, const Goals *goals)
+{
+    bool has_worst_case = false;
+    for (guint i = 0; i < goals->shown->len; i++) {
+        g_autoptr(GPtrArray) cases = covered_cases(goals, goal_shown(goals, i));
+        has_worst_case |= cases->len > 1;
+    }
+
+    document_table(document, has_worst_case ? "Goals, each with the value of its worst case" : "Goals",
+                   fitting_table(goals));
     document_table_label(document, "goals");
+    for (guint i = 0; i < goals->shown->len; i++) {
+        g_autofree char *definition = definition_of(goals, goal_shown(goals, i));
+        document_table_legend(document, goal_shown(goals, i)->expect->name, definition);
+    }
 }
 
 Document *goal_table_alone(const Goals *goals)

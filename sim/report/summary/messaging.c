@@ -267,13 +267,9 @@ static void add_states(Summary *summary)
 
 static bool consumers_compete(const Summary *summary)
 {
-    const double rounding = 1e-9;
-    for (guint i = 0; i < summary->rows->len; i++) {
-        const SummaryRow *row = summary_row(summary, i);
-        double planned = count_in(summary->samples, row, ACCOUNT_PLANNED);
-        if (count_in(summary->samples, row, ACCOUNT_ADDRESSED) > planned * (1 + rounding))
+    for (guint i = 0; i < summary->rows->len; i++)
+        if (account_consumers_compete(summary->samples, summary_row(summary, i)->id))
             return true;
-    }
     return false;
 }
 

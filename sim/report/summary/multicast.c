@@ -25,22 +25,51 @@ static const char *in_window(const Samples *samples, const char *before, const c
     return g_intern_string(text);
 }
 
+/* A row without an event has no end.  The words for that would widen the column of a paper. */
+static void shorten_missing_ends(const Summary *summary, SummaryColumn *column)
+{
+    for (guint row = 0; row < column->cells->len; row++) {
+        SummaryCell *cell = &g_array_index(column->cells, SummaryCell, row);
+        if (!cell->is_empty || headline_row_has_event(summary->samples, summary_row(summary, row)->id))
+            continue;
+
+        cell_text_clear(cell);
+        *cell = value_missing(CELL_NO_END);
+    }
+}
+
+/* A ratio that `answer` names has its interval too. */
+void multicast_add_ratios(TableBuilder *builder)
+{
+    const Samples *samples = builder->samples;
+    g_autoptr(GPtrArray) asked = summary_answer_metrics(samples, true);
+    const char *const ratios[] = { HEADLINE_WORST, "delivery_ratio", HEADLINE_END };
+    for (size_t i = 0; i < G_N_ELEMENTS(ratios); i++) {
+        const char *period = headline_ratio_period(samples, ratios[i]);
+        bool is_asked = asked && g_ptr_array_find(asked, g_intern_string(ratios[i]), NULL);
+        if (!period || (g_str_equal(ratios[i], HEADLINE_END) && !is_asked && !headline_needs_end(samples)))
+            continue;
+
+        SummaryColumn *column = builder_add(builder, ratios[i], i == 0 || is_asked ? COLUMN_INTERVALS : 0);
+        column_rename(column, RATIO_HEADING, period);
+        if (builder->summary->width == SUMMARY_PAPER && g_str_equal(ratios[i], HEADLINE_END))
+            shorten_missing_ends(builder->summary, column);
+    }
+}
+
 static void add_headline(TableBuilder *builder)
 {
     const Samples *samples = builder->samples;
-    const char *metric = headline_metric(samples);
-    bool has_window = headline_has_window(samples);
-    column_rename(builder_add(builder, metric, COLUMN_INTERVALS), NULL, in_window(samples, "delivery ratio", " (%)"));
+    if (headline_has_window(samples))
+        multicast_add_ratios(builder);
+    else
+        column_rename(builder_add(builder, headline_metric(samples), COLUMN_INTERVALS), NULL, RATIO_HEADING);
 
-    SummaryColumn *counts = column_of_run_counts(builder->summary, metric);
+    SummaryColumn *counts = column_of_run_counts(builder->summary, headline_metric(samples));
     if (counts)
         g_ptr_array_add(builder->columns, counts);
-    if (has_window)
-        builder_add_named(builder, "delivery_ratio", NULL, "whole stream (%)");
     if (account_occurs(samples, LATE_RATIO))
         builder_add(builder, LATE_RATIO, 0);
-    if (headline_needs_end(samples))
-        builder_add_named(builder, HEADLINE_END, NULL, "at the end (%)");
 }
 
 static void add_latencies(TableBuilder *builder)
@@ -66,7 +95,7 @@ static void add_interruption(TableBuilder *builder)
         applies = g_str_equal(reason, CELL_UNDEFINED);
     }
 
-    if (applies && measure_is_built_in(HEADLINE_INTERRUPTION))
+    if (applies && measure_is_built_in(HEADLINE_INTERRUPTION) && !builder_omits_detail(builder))
         builder_add(builder, HEADLINE_INTERRUPTION, 0);
 }
 
@@ -80,21 +109,12 @@ static bool print_the_same(const SummaryColumn *one, const SummaryColumn *other)
 
 static void add_costs(TableBuilder *builder)
 {
-    const SummaryColumn *messages = builder_add(builder, MESSAGE_COST, 0);
+    SummaryColumn *messages = builder_add(builder, MESSAGE_COST, 0);
     const SummaryColumn *bytes = builder_add(builder, headline_cost(builder->samples), 0);
     if (bytes && print_the_same(messages, bytes))
         g_ptr_array_remove_index(builder->columns, builder->columns->len - 1);
-}
-
-/* The text is interned. */
-static const char *main_caption(const Samples *samples)
-{
-    if (!headline_has_window(samples))
-        return "Delivery ratio, latency and cost";
-
-    g_autofree char *caption =
-        g_strdup_printf("The %s of each run; costs of the whole stream", headline_window_words(samples));
-    return g_intern_string(caption);
+    else
+        messages->is_optional = bytes != NULL;
 }
 
 static void add_main_table(TableBuilder *builder)
@@ -103,12 +123,13 @@ static void add_main_table(TableBuilder *builder)
     add_latencies(builder);
     add_interruption(builder);
     add_costs(builder);
+    builder_name_periods(builder);
 
-    SummaryTable *table = builder_end_table(builder, "results", main_caption(builder->samples));
+    SummaryTable *table = builder_end_table(builder, "results", "Delivery ratio, latency and cost");
     table->is_headline = true;
-    if (headline_has(builder->samples, HEADLINE_INTERRUPTION))
+    if (headline_has(builder->samples, HEADLINE_INTERRUPTION) && columns_have(table->columns, HEADLINE_INTERRUPTION))
         interruption_explain(table->footnotes);
-    notes_on_intervals(builder->summary, table->footnotes);
+    notes_on_intervals(builder->summary, table);
     notes_on_deliveries(builder->samples, table->footnotes);
 }
 
@@ -217,15 +238,25 @@ static void add_part_table(TableBuilder *builder, const char *kind, guint minimu
 
     const Samples *samples = builder->samples;
     const char *latency = headline_latency(samples);
-    guint parts = add_part_columns(builder, headline_metric(samples), kind, "delivery ratio (%)");
+    guint parts = add_part_columns(builder, headline_metric(samples), kind, RATIO_HEADING);
+    guint ratios = builder->columns->len;
     add_part_columns(builder, latency, kind, column_group(builder->summary, "latency, 99th percentile", latency));
 
+    /* Two tables with titles read better than one in pieces. */
+    g_autoptr(GPtrArray) latencies = g_ptr_array_new();
+    for (bool fits = !ratios || builder_fits(builder); !fits && builder->columns->len > ratios;)
+        g_ptr_array_add(latencies, g_ptr_array_steal_index(builder->columns, ratios));
     note_omitted_parts(builder_end_table(builder, kind, in_window(samples, caption, "")), parts);
+
+    g_ptr_array_extend(builder->columns, latencies, NULL, NULL);
+    note_omitted_parts(builder_end_table(builder, NULL, in_window(samples, caption, ": latency")), parts);
 }
 
 static void add_catch_up_table(TableBuilder *builder)
 {
     if (!headline_has(builder->samples, CAUGHT_UP))
+        return;
+    if (headline_lacks_catch_up(builder->samples) && builder_omits_detail(builder))
         return;
 
     builder_add(builder, CAUGHT_UP, COLUMN_INTERVALS);

@@ -33,6 +33,8 @@ typedef struct OverviewColumn {
     bool is_asked;        /* `answer` names it */
     bool is_goal;         /* a goal names it */
     bool is_burden;       /* only the answer quotes it, and less is better */
+    bool is_unquoted;     /* the answer has no line on it */
+    bool is_detail;       /* a screen leaves it to the details */
     GHashTable *findings; /* the cache of overview_finding() */
 } OverviewColumn;
 
@@ -101,5 +103,6 @@ Finding overview_finding(const Overview *overview, const OverviewColumn *column,
 /* Its rows.base is the baseline in the group of this row; the row itself if the group lacks it. */
 const Pairing *overview_pairing(const Overview *overview, RowId row);
 
-/* Adds the table with its notes, and the label "overview". */
-void overview_add_table(Document *document, const Overview *overview, bool has_title);
+/* Adds the table with its notes, and the label "overview".  It is fitted to a screen of this width; with 0, it has a title
+ * and all details. */
+void overview_add_table(Document *document, const Overview *overview, guint width);

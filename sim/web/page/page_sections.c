@@ -39,7 +39,7 @@ static void add_answer(const Page *page, const Comparison *comparison)
 
     Passage *passage = document_passage(page->document);
     guint first = next_table(page);
-    overview_add_table(page->document, overview, true);
+    overview_add_table(page->document, overview, 0);
     if (introduce_tables(page, passage, first, "list"))
         passage_text(passage, "the values that the answer quotes.");
 }

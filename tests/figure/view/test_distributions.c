@@ -37,7 +37,7 @@ static const FigureCase cdf[] = {
     { "not if all others are 0", "x = cdf(load);" LOAD "0*499 20", "xmax: 25" },
     { "an invisible step joins a near one", "x = cdf(load);" LOAD "100 200 201 202*497", "x: 0 100 201 202 ?" },
     { "the whole stream", "x = cdf(hops); delivery_ratio: 1/2; delivery_ratio_worst: 0/1; worst_window_s: 10;" HOPS "1",
-      "says also before the failure; says \twhole stream" },
+      "says cover the whole stream; says \twhole stream" },
     { "a line at a share", "x = cdf(load); marks = most 90 %;" LOAD "1 2", "says 90 % (dashed; omits above this" },
 
     /* The runs have 40, 50 and 60 %, so the interval is ± 10 t(0.975, 2) / sqrt(3). */

@@ -128,7 +128,7 @@ def marks() -> None:
              "nodes = 10\nat = 4.5 s\n[variant leaf]\noverlay.kind = chain\n"
              "[variant relay]\noverlay.kind = chain\nfailure.f.nodes = 4\n")
     shown = text("run", write("s.ini", chain), "-o", "out", "--fresh", "-j", 1)
-    has(shown, r" leaf 95\.0 exact \S+ \S+ 9\.00 undefined .* relay 32\.0 exact \S+ \S+ 10\.0\* ",
+    has(shown, r" leaf 95\.0 \(exact\) \S+ \S+ 9\.00 .* relay 32\.0 \(exact\) \S+ \S+ 10\.0\* ",
         "the misses of the crashed node itself earn no mark")
 
     has(text("compare", "out", "--against", "relay", "--metric", "delivery_ratio_worst,latency_worst_p99_ms"),

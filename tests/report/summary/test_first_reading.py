@@ -54,7 +54,7 @@ def a_lost_source_is_no_success():
     """In both variants, the receivers get 3 of the 10 publications, and none after the failure."""
     keys = (f"{TREE}; {STREAM}; [failure f]; nodes = 0; at = 0.5 s; [variant crashed]; failure.f.kind = crash; "
             "[variant cut-off]; failure.f.kind = partition")
-    rows = terminal_rows(run(keys).stdout)[:2]
+    rows = terminal_rows(run(keys, "--details").stdout)[:2]
     check(all(">1,400" in row for row in rows),
           "a source that stays down interrupts the stream like one that is cut off", rows)
     equal([row[1] for row in rows], ["30.0"] * 2, "the stream is shorter than a window")

@@ -43,9 +43,12 @@ done = banyan("run", "s.ini", "--format", "markdown")
 table = markdown_tables(done.stdout)[-1]
 equal([[cell.replace(".0", "") for cell in row] for row in table.rows],
       [["star", "10", "met", "100", "met", "100", "met", "100", "met", "met"],
-       ["chain", "100", "met", "1,000", "missed in far", "1,000", "missed in 2 cases", "100", "met", "missed"]],
+       ["chain", "100", "met", "1,000", "missed", "1,000", "missed", "100", "met", "missed"]],
       "a cell has the worst value of its cases, and the design that meets all goals comes first")
-check("near" in table.headings[1].partition(",")[2], "a heading names the case of its goal", table.headings)
+check(re.search(r'\*\*near:.* at most 100.ms.*, in case "near"\n- \*\*one:[^"]*\n', done.stdout),
+      "a list gives the limit of each goal, and its case", done.stdout)
+check(re.search(r'"one" .* only in far by chain\.\s+"two" .* only in 2 cases by chain', done.stdout),
+      "a note has the cases for which the cells have no room", done.stdout)
 check(done.returncode == 3 and re.fullmatch(r".* one and two\n", done.stderr), "one line names the missed goals",
       done.stderr)
 
@@ -54,6 +57,12 @@ text("plot", "s.ini", "--metric", "delivery_ratio")
 equal(markdown_tables(read("results/s/plots/goals.table.md")), [table], "`plot` writes it")
 text("report", "s.ini", "--format", "markdown", "-o", "report.md")
 equal(markdown_tables(read("report.md"))[0], table, "the report begins with it")
+
+write("few.ini", HEAD + DESIGNS + goal("one", "latency_max_ms", "500 ms") + goal("tiny", "bytes", "1 kB"))
+few = banyan("run", "few.ini", "--format", "markdown").stdout
+equal(markdown_tables(few)[-1].rows[0][2], "missed in far", "with fewer goals, the cell names its case")
+equal(["No variant meets" in document for document in (done.stdout, few)], [False, True],
+      "one line says if no variant meets all goals")
 
 write("sweep.ini", HEAD + DESIGNS + goal("one", "latency_max_ms", 500) + "[sweep]\noverlay.nodes = 4, 11\n")
 check("cells" not in json.loads(banyan("run", "sweep.ini", "--format", "json").stdout)["expectations"][0],
@@ -127,7 +136,7 @@ write("large.ini", HEAD + "".join(f"[variant tree_of_{arity}]\noverlay.kind = ka
       + "".join(goal(f"goal_{place}&%", metric, 3 if "hops" in metric else 150)
                 for place, metric in enumerate(METRICS)))
 screen = banyan("run", "large.ini").stdout
-goals = screen[screen.index("goal_0"):]
+goals = screen[screen.index("goal_0"):screen.index("No variant meets")]
 check(max(map(len, goals.splitlines())) <= 80 and len(re.findall(r"\b(?:met|missed)\b", goals)) == 12 * 9,
       "a screen of 80 columns has all verdicts", goals)
 

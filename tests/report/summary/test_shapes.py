@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""In terminals of any width, `run` prints the stored numbers.  A table that is too wide continues below."""
+"""In terminals of any width, `run` prints the stored numbers.  A table of the details that is too wide continues
+below; a default table stays in one piece."""
 import contextlib
 import fcntl
 import itertools
@@ -10,6 +11,7 @@ import subprocess
 import termios
 import traceback
 
+from document_reader import VALUE
 from lab import BANYAN, check, end, write
 from screen_reader import rows_of, tables
 from stored_numbers import check_screen, label_count, stored_rows
@@ -57,14 +59,18 @@ def check_chosen_metrics():
 
 
 def check_shape(shape):
-    screens = [in_terminal(60, "--fresh"), in_terminal(80), in_terminal(120)]
+    screens = [in_terminal(60, "--fresh", "--details"), in_terminal(80, "--details"), in_terminal(120, "--details")]
     for screen in screens:
         check_screen(screen)
 
     narrow, usual, wide = (tables(screen, label_count(stored_rows())) for screen in screens)
     assert narrow == usual == wide, screens
-    parts = sum(bool(rows_of(block)) for block in screens[1].split("\n\n"))
-    assert shape != "long names" or parts > len(usual), screens[1]
+
+    default = in_terminal(80)
+    pieces = [rows_of(block) for block in default.split("\n\n")]
+    assert not any(one and other for one, other in zip(pieces, pieces[1:])), default
+    printed = {cell for row in next(filter(None, pieces)) for cell in row.values() if VALUE.fullmatch(cell)}
+    assert printed and printed <= {cell for rows in usual.values() for row in rows for cell in row.values()}, default
     check_chosen_metrics()
 
 

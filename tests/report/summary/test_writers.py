@@ -79,20 +79,26 @@ def assert_has_texts(markdown, document):
         assert letters(paragraph).removesuffix(".") in whole, (paragraph, document)     # advice can continue it
 
 
+def without_legend(markdown):
+    """Only a table for a paper says in a note what its intervals are."""
+    return re.sub(r"^A value is followed by.*\n", "", markdown, flags=re.M)
+
+
 def rows_in(markdown):
     return [row for table in reader.markdown_tables(markdown) for row in table.rows]
 
 
 def check_command(*command):
     """Returns the Markdown."""
-    screen, markdown, latex = (text(*command, "--format", name) for name in ("table", "md", "tex"))
+    details = ["--details"] if command[0] == "run" else []
+    screen, markdown, latex = (text(*command, *details, "--format", name) for name in ("table", "md", "tex"))
     rows = rows_in(markdown)
     assert rows, markdown
     assert_same_rows(rows, numbers_of(reader.terminal_rows(screen)))
     assert_same_rows(rows, reader.latex_rows(latex))
-    without_setup = re.sub(r"^ *- .*\n", "", markdown, flags=re.M)
+    without_setup = re.sub(r"^ *- .*\n", "", without_legend(markdown), flags=re.M)
     has_only_tables = command[0] == "compare" and "--details" not in command
-    assert_has_texts(markdown if "--all" in command else without_setup, screen)
+    assert_has_texts(without_legend(markdown) if "--all" in command else without_setup, screen)
     assert_has_texts(without_setup if has_only_tables else markdown, reader.latex_text(latex))
 
     marks = set(str(rows)) & set("*#!>")
@@ -109,11 +115,13 @@ def check_files(of_run, of_compare):
     compared = [row if row[-1] else row[:-1] for row in rows_in(of_compare)]    # the page fills blank verdicts
     for row in rows_in(of_run) + compared:
         assert any(is_part_of(row, whole) for whole in on_page), (row, on_page)     # it may merge tables
-    assert_has_texts(of_run, reader.html_text(page))
+    assert_has_texts(without_legend(of_run), reader.html_text(page))
 
     text("plot", "r")
-    main = reader.markdown_tables(of_run)[0]
-    assert reader.markdown_tables(Path("r/plots/summary.table.md").read_text()) == [main], main
+    whole = reader.markdown_tables(of_run)[0]
+    main, = reader.markdown_tables(Path("r/plots/summary.table.md").read_text())
+    assert all(is_part_of(row, of_whole) for row, of_whole in zip(main.rows, whole.rows, strict=True)), main
+    assert len(main.headings) >= len(whole.headings) - 2, main     # the interruption and the messages are details
     assert_same_rows(main.rows, reader.latex_rows(Path("r/plots/summary.table.tex").read_text()))
 
 
