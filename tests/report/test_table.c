@@ -15,7 +15,7 @@ static void tables_align_and_escape(void)
     g_assert_true(g_str_has_prefix(out->str, "| name | a\\|b\\_c |\n"));
     g_assert_true(g_str_has_suffix(out->str, "-: |\n| Grüße | 1 ± 2 |\n| 日本 | 50\u00a0% |\n| esc?\\[2J? | −3 |\n"));
 
-    g_autoptr(GArray) tabulars = table_tabulars(table);
+    g_autoptr(GArray) tabulars = table_tabulars(table, false);
     static const char *const pieces[] = { "name & a\\textbar{}b\\_", "Grüße & 1 \\ensuremath{\\pm} 2",
                                           "\\ifdefined\\Umathcode 日\\else{[}U+65E5{]}\\fi{}", " & 50~\\%",
                                           "esc?[2J? & \\ensuremath{-}3" };
