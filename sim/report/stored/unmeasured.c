@@ -5,10 +5,10 @@
 
 #include "core/error.h"
 #include "core/metric_text.h"
-#include "experiment/version.h"
 #include "report/stored/model_use.h"
 #include "report/stored/query.h"
 #include "report/stored/settings.h"
+#include "report/stored/vintage.h"
 #include "scenario/ini.h"
 #include "scenario/metrics.h"
 #include "scenario/own/time_metrics.h"
@@ -27,12 +27,6 @@ static bool is_of_other_protocols(const Ini *settings, const char *metric)
     return !kind || !g_strv_contains((const char *const *)owners, kind);
 }
 
-bool results_predate(const Samples *samples, const char *release)
-{
-    g_autofree char *version = database_meta(samples->db, "version");
-    return version && strverscmp(version, release) < 0;
-}
-
 static Lack lack_of(const Samples *samples, RowId row, const char *metric)
 {
     g_autofree char *base = measure_base(metric);
@@ -47,7 +41,7 @@ static Lack lack_of(const Samples *samples, RowId row, const char *metric)
     bool is_of_publications = !declares_needs && measure_is_built_in(base) && !may_be_of_work;
     if (is_of_publications && !ini_has_kind(settings, "workload"))
         return LACKS_WORKLOAD;
-    return results_predate(samples, BANYAN_VERSION) ? LACKS_RELEASE : LACKS_SETTING;
+    return results_lack(samples, SINCE_THIS_RELEASE) ? LACKS_RELEASE : LACKS_SETTING;
 }
 
 static char *lack_text(Lack lack, const char *metric)

@@ -5,9 +5,6 @@
 
 #define NOT_MEASURED "not measured"
 
-/* True if the results come from an earlier release than this one, such as "1.4.0". */
-bool results_predate(const Samples *samples, const char *release);
-
 /* Returns the reason for one row with its remedy, as a clause about the metric, such as "it needs shape = yes in
  * [record]".  Free it. */
 char *unmeasured_reason(const Samples *samples, RowId row, const char *metric);

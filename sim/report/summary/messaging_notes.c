@@ -6,7 +6,7 @@
 #include "report/judge/survivor_bias.h"
 #include "report/stored/account.h"
 #include "report/stored/settings.h"
-#include "report/stored/unmeasured.h"
+#include "report/stored/vintage.h"
 #include "report/stored/work.h"
 #include "report/summary/messaging.h"
 #include "scenario/ini.h"
@@ -113,7 +113,7 @@ void messaging_explain_reading(const Samples *samples, GPtrArray *footnotes)
     if (occurs_by_default(samples, "rpc_calls", "rpc-client", "loop", "closed"))
         explain_loop(samples, footnotes);
 
-    if (results_predate(samples, "2.1.0") && account_occurs(samples, ACCOUNT_UNFINISHED)) {
+    if (results_lack(samples, SINCE_WORK_DRAIN) && account_occurs(samples, ACCOUNT_UNFINISHED)) {
         ResultNotice *note =
             add_note(footnotes, "These earlier runs cut off the work that was in progress at their end.");
         note->advice = g_strdup("'run --update' lets it finish.");
