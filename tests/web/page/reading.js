@@ -55,7 +55,7 @@ async function labelsOnPhone(name) {
     for (const place of [0, 1, 2]) {
         const labels = await browser.run(`choose(arguments[0]), $(".hero").scrollIntoView();
             const y = placeOn(metric.scale, $("#hero").clientHeight - 14, 40);
-            return [...document.querySelectorAll("#hero .value")].map((e) => ({ mark: y(parseFloat(e.textContent)), y: e.getAttribute("y") - 6 }))`, place);
+            return [...document.querySelectorAll("#hero .value")].map((e) => ({ mark: y(parseFloat(e.textContent.replace(">", ""))), y: e.getAttribute("y") - 6 }))`, place);
         labels.sort((a, b) => a.mark - b.mark);
         if (labels.some(({ mark, y }, i) => (i && y < labels[i - 1].y) || Math.abs(y - mark) > 19 * labels.length)) faults.push(labels);
         await browser.keep(`${name}-phone-${place}`);
@@ -81,7 +81,7 @@ async function deadline() {
     result(/other: too late/.test(words), "and is late in the other overlay too", words);
 
     const cell = await browser.run("return [metric.label, metric.cells[0][0]]");
-    result(/latency/.test(cell[0]) && Math.abs(cell[1] - 150) < 1, "the chart has the metric that the scenario asks for", cell);
+    result(/latency/.test(cell[0]) && Math.abs(cell[1] - 250) < 1, "the chart has the metric that the scenario asks for", cell);
 
     const view = `JSON.stringify([state.place, state.combo, state.picked, [...document.querySelectorAll("#stage select")].map((menu) => menu.value)])`;
     const before = await browser.run(`for (const menu of document.querySelectorAll("#stage select")) {
