@@ -8,10 +8,10 @@
 static mode_t mode_in_own_group;
 
 /* Replaces the function of the C library, to see the new file before it gets the group of the old one. */
-__attribute__((visibility("default"))) int fchown(int file, uid_t owner, gid_t group)
+__attribute__((visibility("default"))) int fchown(int fd, uid_t owner, gid_t group)
 {
     struct stat about;
-    g_assert_cmpint(fstat(file, &about), ==, 0);
+    g_assert_cmpint(fstat(fd, &about), ==, 0);
     mode_in_own_group = about.st_mode & ACCESSPERMS;
     return 0;
 }

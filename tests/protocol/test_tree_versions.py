@@ -59,7 +59,7 @@ def test_graceful_without_detection():
     for keys in "", "recover = yes", "prune = yes":
         graceful = metrics(tree(CHAIN, keys, LEAVES))
         status, shown = screen("check", "s.ini", "--strict")
-        check(status != 0 and "graceful" in shown and "no farewell" not in shown, f"only a warning with '{keys}'", shown)
+        check(status != 0 and "graceful" in shown and "no farewell" not in shown, f"a warning with '{keys}'", shown)
 
         crash = metrics(tree(CHAIN, keys, LEAVES.replace("100 %", "0 %")))
         differing = [name for name in crash if crash[name] != graceful[name] and name not in ("wall_s", "events_per_s")]

@@ -40,7 +40,7 @@ function targetsOf(kind) {
 /* A failure can keep a process from starting, or a link from being used.  Such targets stay in the menu. */
 function rememberTargets() {
     for (const { value: kind } of $("#kind").options) {
-        const known = talk.targets[kind] ??= new Map();
+        const known = talk.targets[kind] = talk.targets[kind] ?? new Map();
         for (const [value, text] of targetsOf(kind)) if (!known.has(value)) known.set(value, text);
     }
 }
