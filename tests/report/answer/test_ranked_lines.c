@@ -159,7 +159,7 @@ static void a_condition_names_its_rows(void)
               ALL REMARK(REMARK_START),
           "* Timing for a and b at nodes = 5, nodes crash *" },
         { AT(a, 4) ALL REMARK(REMARK_START) AT(a, 5) ALL, "* Timing for the rows at nodes = 4, *" },
-        { ALL OVERLOADED "row b" ALL, "*first: Overload for a, a link *" },
+        { ALL OVERLOADED "row b" ALL, "Overload for a, a link *. The answer, the best first: Delivery *" },
         { ALL REMARK(REMARK_UNCHECKED_EXCESS) "row b" ALL, "Overload for a, *" },
         { ALL OVERLOADED "row b" ALL GOAL(delivery_ratio, ge, 0.5), "*Overload for a, *" },
         { LINE(a) OVERLOADED ELEVEN, "!*Overload*" },
