@@ -95,6 +95,11 @@ static bool choose_question(Samples *samples, Sensitivity *sensitivity, GError *
     if (!chosen->len)
         return error_set(error, SIM_ERROR_RESULT, "%s: the scenario has no answer; name one with --metric", plan->path);
 
+    for (guint i = 0; !metric && i < chosen->len; i++) {
+        guint *index = &g_array_index(chosen, guint, i);
+        *index = (guint)samples_find(samples->metrics, headline_stand_in(samples, samples_metric(samples, *index)));
+    }
+
     char *ratio = (char *)headline_metric(samples);
     int reached = samples_find(samples->metrics, ratio);
     int at = point ? samples_find(samples->points, plan->points[sensitivity->point].json) : -1;

@@ -20,33 +20,38 @@ typedef struct {
     double end;         /* one interval after the last */
     double rate;        /* publications per ns */
     const Part *part;   /* the workload that ends last */
-    bool is_written;    /* the scenario gives its length */
 } Stream;
 
 /* Only the workloads of the kind `publish` say when they publish. */
-static Stream stream_of_workload(const Making *making, const Part *workload)
+static Stream stream_of_workload(const Part *workload)
 {
     PublishSchedule schedule;
     if (!publish_schedule(workload->variant, workload->config, &schedule))
         return (Stream){ .last = INFINITY, .end = INFINITY, .rate = INFINITY };
 
     double gap = schedule.burst ? schedule.period / schedule.burst : schedule.interval;
-    const Keys *keys = making_keys(making, "workload", workload->name);
     return (Stream){ .first = schedule.first,
                      .last = schedule.last,
                      .end = fmax(schedule.first + schedule.publications * gap, schedule.last),
                      .rate = 1 / gap,
-                     .part = workload,
-                     .is_written = schedule.has_duration || keys_given(keys, "publications") };
+                     .part = workload };
+}
+
+/* True if the scenario gives the length of the stream. */
+static bool is_written(const Making *making, const Stream *stream)
+{
+    const Part *part = stream->part;
+    PublishSchedule schedule;
+    return part && publish_schedule(part->variant, part->config, &schedule) &&
+           (schedule.has_duration || keys_given(making_keys(making, "workload", part->name), "publications"));
 }
 
 /* The part that counts. */
-static Stream whole_stream(const Making *making)
+static Stream whole_stream(const Scenario *scenario)
 {
-    const Scenario *scenario = making->scenario;
     Stream whole = { .first = INFINITY };
     for (guint i = 0; i < scenario->workloads->len; i++) {
-        Stream own = stream_of_workload(making, scenario->workloads->pdata[i]);
+        Stream own = stream_of_workload(scenario->workloads->pdata[i]);
         Stream both = own.end >= whole.end ? own : whole;
         both.first = fmin(whole.first, own.first);
         both.last = fmax(whole.last, own.last);
@@ -82,14 +87,23 @@ static SimTime failure_event(const Part *failure, const Stream *stream)
     return is_event && !failure_has_zero_amount(failure) ? at.earliest : -1;
 }
 
-/* The same for a workload. */
+guint failures_count_events(const Scenario *scenario)
+{
+    Stream stream = whole_stream(scenario);
+    guint count = 0;
+    for (guint i = 0; i < scenario->failures->len; i++)
+        count += failure_event(scenario->failures->pdata[i], &stream) >= 0;
+    return count;
+}
+
+/* Like failure_event(), for a workload. */
 static SimTime workload_event(const Making *making, const Part *workload)
 {
     const GPtrArray *all = making->scenario->workloads;
-    Stream own = stream_of_workload(making, workload);
-    for (guint i = 0; own.is_written && own.end > own.first && i < all->len; i++) {
-        Stream other = stream_of_workload(making, all->pdata[i]);
-        bool spans = other.is_written && other.first <= own.first && other.end >= own.end;
+    Stream own = stream_of_workload(workload);
+    for (guint i = 0; is_written(making, &own) && own.end > own.first && i < all->len; i++) {
+        Stream other = stream_of_workload(all->pdata[i]);
+        bool spans = is_written(making, &other) && other.first <= own.first && other.end >= own.end;
         if (spans && 2 * (own.end - own.first) <= other.end - other.first)
             return (SimTime)fmin(own.first, 0x1p62);
     }
@@ -100,7 +114,7 @@ static void check_length(const Making *making, const Stream *stream, SimTime las
 {
     SimTime window = making->scenario->settings.worst_window;
     double needed = fmax((double)last_event, stream->first) + (double)window;
-    if (!stream->is_written || stream->end >= needed - stream->end * 1e-9)
+    if (!is_written(making, stream) || stream->end >= needed - stream->end * 1e-9)
         return;
 
     const Keys *keys = making_keys(making, "workload", stream->part->name);
@@ -130,7 +144,7 @@ static void check_rate(const Making *making, const Stream *stream)
 void making_events(Making *making)
 {
     Scenario *scenario = making->scenario;
-    Stream stream = whole_stream(making);
+    Stream stream = whole_stream(scenario);
     SimTime last_event = -1;
     for (guint i = 0; i < scenario->failures->len; i++)
         last_event = MAX(last_event, failure_event(scenario->failures->pdata[i], &stream));

@@ -190,6 +190,25 @@ says(2, "depends on the machine", "a metric of the machine", "sensitivity", plai
 says(2, "--point", "a point that does not exist", "sensitivity", plain, "--point", 1)
 says(2, "on sockets", "a run on sockets", "sensitivity", plain, "--set", "scenario.run-on=sockets")
 
+# ---- a failure in mid-stream ----
+
+event = write("event.ini", NETWORK + "[overlay]\nnodes = 12\n[workload news]\nkind = publish\n[failure f]\nkind = crash\n"
+              "nodes = 1\nat = 10 s\n[variant tree]\noverlay.kind = kary-tree\noverlay.arity = 3\nprotocol.kind = tree\n"
+              "[variant ring]\noverlay.kind = ring\nprotocol.kind = flood\n")
+answer = ask("sensitivity", event, "-o", "event")
+equal((answer["metric"], [one["value"] for one in answer["variants"]]), ("delivery_ratio_worst", [0.7, 1]),
+      "the worst window leads, as in `run`")
+changes = set(query("event")("SELECT key, changed_to FROM changed_run"))
+equal({("failure.f.at", "5 s"), ("failure.f.at", "20 s"), ("workload.news.interval", "500 ms")} & changes,
+      {("failure.f.at", "5 s")}, "no change moves the failure out of the stream")
+
+# Half the upload makes the queue of the source overflow.
+queue = write("queue.ini", NETWORK + "upload = 40 kbit/s\nqueue = 20 kB\n[overlay]\nkind = star\nnodes = 5\n[protocol]\n"
+              "kind = tree\n[workload news]\nkind = publish\n")
+answer = ask("sensitivity", queue, "-o", "queue")
+equal((answer["metric"], effect(answer, "network.upload").get("metric")), ("latency_p50_ms", "delivery_ratio"),
+      "a key that moves the latency more still stands under the delivery ratio")
+
 # ---- a plug-in, and keys that are only chance ----
 
 flags = subprocess.check_output(["pkg-config", "--cflags", "glib-2.0"], encoding="utf-8").split()

@@ -342,6 +342,34 @@ static void add_other_shifts(const Sensitivity *sensitivity, Runs *runs, Effect 
     }
 }
 
+static bool shift_is_proportional(const Sensitivity *sensitivity, const Effect *effect, const Shift *shift)
+{
+    bool share = measure_is_share(sensitivity->metrics[effect->metric]);
+    return !shift->lacking && is_proportional(effect->variation, effect->variant, share, shift->before, shift->after);
+}
+
+/* A time covers only what arrives.  So if the delivery ratio moves too, the effect and *shift become those on it. */
+static void prefer_ratio(const Sensitivity *sensitivity, Runs *runs, Effect *effect, Shift *shift)
+{
+    if (effect->metric || !sensitivity->metrics[1] || !measure_is_time(sensitivity->metrics[0]))
+        return;
+
+    uint32_t count = sensitivity->plan->variant_count;
+    Effect on_ratio = *effect;
+    on_ratio.metric = 1;
+    on_ratio.size = 1;
+    for (uint32_t v = 0; v < count; v++) {
+        Shift own;
+        PairedTest test = effect_test(sensitivity, runs, &on_ratio, v, &own);
+        if (fabs(test.mean) >= on_ratio.size && test.p * count < ALPHA) {
+            on_ratio.variant = v;
+            on_ratio.size = fabs(test.mean);
+            *effect = on_ratio;
+            *shift = own;
+        }
+    }
+}
+
 /* A statement on the order of two variants must rest on changed runs of both.  Returns true if some may be missing. */
 static bool require_gaps(Runs *runs, const Effect *effect)
 {
@@ -388,11 +416,12 @@ bool effect_confirm(const Sensitivity *sensitivity, Runs *runs, const GArray *ga
             return true;
 
         effect->size = fabs(test.mean);
+        bool plain = effect->order == ORDER_KEPT && shift_is_proportional(sensitivity, effect, &shift);
+        prefer_ratio(sensitivity, runs, effect, &shift);
+        plain &= shift_is_proportional(sensitivity, effect, &shift);
+
         effect->shifts = g_array_append_val(owner_array(sensitivity->owner, Shift), shift);
         add_other_shifts(sensitivity, runs, effect);
-        bool plain = effect->order == ORDER_KEPT && !shift.lacking &&
-                     is_proportional(effect->variation, effect->variant,
-                                     measure_is_share(sensitivity->metrics[effect->metric]), shift.before, shift.after);
         effect->verdict = plain ? SCREEN_PROPORTIONAL : SCREEN_PROMISING;
         return true;
     }

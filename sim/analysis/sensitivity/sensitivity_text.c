@@ -197,11 +197,11 @@ static void add_answer(Document *document, const Sensitivity *sensitivity)
     else if (!sensitivity->found->len)
         document_line(document, "No parameter was found that decides this result.");
     else
-        document_line(document, "The changes that were found affect the delivery ratio more; see below.");
+        document_line(document, "The changes that were found affect the delivery ratio; see below.");
 
     Table *of_delivery = sensitivity->metrics[1] ? table_of(document, sensitivity, 1) : NULL;
     if (of_delivery)
-        document_table(document, "Changes that mainly affect the delivery ratio", of_delivery);
+        document_table(document, "Changes that affect the delivery ratio", of_delivery);
     if (has_variants(sensitivity) && sensitivity->found->len)
         add_order(document, sensitivity);
 }

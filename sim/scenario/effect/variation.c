@@ -10,6 +10,7 @@
 #include "scenario/defaults/defaults.h"
 #include "scenario/defaults/supply.h"
 #include "scenario/effect/effects.h"
+#include "scenario/failure_times.h"
 #include "scenario/layers.h"
 #include "scenario/node_names.h"
 #include "scenario/sets/file_links.h"
@@ -386,6 +387,14 @@ static void build_scenario(VariationBuilder *builder, const Proposal *proposal)
             g_free(varied->to);
             varied->to = g_steal_pointer(&whole);
         }
+    }
+
+    /* Such a run would seem to have mastered a failure that its stream has never met. */
+    if (varied->scenario &&
+        failures_count_events(varied->scenario) < failures_count_events(scenario_of(builder, key->variant))) {
+        g_clear_pointer(&varied->scenario, scenario_free);
+        g_free(problem);
+        problem = g_strdup("a failure would no longer be in mid-stream");
     }
 
     varied->refused = !varied->scenario;
