@@ -5,6 +5,7 @@
 #include "report/setup/setup_private.h"
 #include "report/stored/model_use.h"
 #include "report/exposure/written.h"
+#include "report/traffic.h"
 
 enum { MAX_NAMED = 3 }; /* sweep values in one line */
 
@@ -70,6 +71,21 @@ static bool has_supplied_connections(const Description *setup, guint i)
     return over && over->layer == LAYER_SUPPLIED && g_str_equal(over->value, "connection");
 }
 
+/* Only connections that are written, or chosen for large publications, have headers. */
+static bool pays_headers(const Description *setup, guint i)
+{
+    return transport_of(setup, i) > BY_DATAGRAMS &&
+           traffic_segment_bytes(setup->samples, *description_row(setup, i)) > 0;
+}
+
+static bool any_pays_headers(const Description *setup, guint first, guint stride)
+{
+    for (guint i = first; i < setup->rows->len; i += stride)
+        if (pays_headers(setup, i))
+            return true;
+    return false;
+}
+
 /* A reader would expect these to travel over connections. */
 static bool has_large_packets(const Description *setup)
 {
@@ -107,6 +123,10 @@ char *transport_text(const Description *setup, guint place)
     if (own & BY_DATAGRAMS)
         return swept_transport_text(setup, place);
 
+    if (own && !any_pays_headers(setup, place, setup->variants) && any_pays_headers(setup, 0, 1))
+        return g_strdup_printf("%s connections without the headers that over" NO_BREAK "=" NO_BREAK "connection adds",
+                               own == BY_CONNECTIONS ? "over" : "partly over");
+
     /* A user who has not chosen the transport may not know what it does. */
     bool is_chosen = !has_supplied_connections(setup, place);
     if (own == BY_CONNECTIONS)
@@ -138,6 +158,15 @@ bool setup_transports_differ(const Samples *samples, const GArray *rows)
     for (guint i = 1; i < rows->len; i++)
         differ |= !have_same_transport(&setup, 0, i);
     return differ;
+}
+
+bool setup_headers_differ(const Samples *samples, const GArray *rows)
+{
+    const Description setup = { .samples = samples, .rows = (GArray *)rows };
+    for (guint i = 0; i < rows->len; i++)
+        if (transport_of(&setup, i) > BY_DATAGRAMS && !pays_headers(&setup, i))
+            return any_pays_headers(&setup, 0, 1);
+    return false;
 }
 
 /* Names the rows with a communication model, such as `"tree" and some rows of "mesh"`.  Free the text. */

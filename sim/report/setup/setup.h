@@ -38,5 +38,8 @@ void notes_on_rules(const Samples *samples, GPtrArray *footnotes);
 /* True if these rows (RowId) do not all use datagrams, connections, or the same communication model. */
 bool setup_transports_differ(const Samples *samples, const GArray *rows);
 
+/* True if some of these rows have connections with headers, and others have connections without. */
+bool setup_headers_differ(const Samples *samples, const GArray *rows);
+
 /* True if one of these says that a default or a shared key treats the variants differently. */
 bool setup_is_unfair(const Samples *samples);

@@ -177,6 +177,16 @@ def network_keys():
     check(re.search(r'sharing applies to only some variants.*"b"', shown), "so does any key with a condition", shown)
 
 
+def headers():
+    rivals = ("[overlay] kind = hyparview; nodes = 10; [workload w] publications = 2; [variant a] protocol.kind = flood; "
+              "[variant b] protocol.kind = plumtree; ")
+    shown = screen(rivals + "protocol.over = connection", command="compare")
+    check(re.search(r" a .*without the headers that over = connection adds.* b ", shown), "the set-up names headers", shown)
+    check(re.search(r"Unequal.*headers.*over", shown), "and so does the answer", shown)
+    for keys in "", "[protocol] over = connection":
+        check("headers" not in screen(rivals + keys, command="compare"), f"but not if all rows are alike: {keys}")
+
+
 def links_of_a_file():
     write("lossy.csv", "source,target,loss\n0,1,1\n1,2,1\n")
     unicast = "[overlay] kind = file; path = lossy.csv; [protocol] kind = unicast; "
@@ -199,6 +209,7 @@ small_window()
 short_announcements()
 settling_time()
 network_keys()
+headers()
 links_of_a_file()
 endless_stream()
 end()
