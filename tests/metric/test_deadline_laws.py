@@ -24,7 +24,7 @@ PARTS = ["", "[nodes some]\nmembers = 3..9\n", "[workload other]\nkind = publish
          "[record]\nnodes = yes\n"]
 
 # What may differ: the shares in time, their number, the interruption, and the wall time.
-IN_TIME = re.compile(r"delivery_ratio(?!_slowest)|atomic_ratio|late_ratio|arrival_ratio|deliveries\b|interruption"
+IN_TIME = re.compile(r"delivery_ratio(?!_slowest)|atomic_ratio|late_ratio|arrival_ratio|first_copies|deliveries\b|interruption"
                      r"|(missed|late)_share|\w+_by_(depth|age)|wall_s|events_per_s")
 SHOWN = "latency_p99_ms,latency_worst_p99_ms,latency_max_ms,hops_mean,bytes_per_byte"
 
@@ -84,8 +84,8 @@ def check_study(seed):
     lab.check(plain.cells() and plain.cells() == timed.cells(), f"study {seed}: nor does a cell or its mark",
               f"{about}{plain.cells()}\n{timed.cells()}")
 
-    arrivals = [name for name in timed.summary if name.startswith("arrival_ratio")]
-    lab.check(arrivals and all(timed.mean(name) == plain.mean(name.replace("arrival", "delivery")) for name in arrivals),
+    arrivals = [name for name in timed.summary if name.startswith(("arrival_ratio", "first_copies"))]
+    lab.check(arrivals and all(timed.mean(name) == plain.mean(name.replace("arrival", "delivery").replace("first_copies", "deliveries")) for name in arrivals),
               f"study {seed}: with the late copies, each ratio is that without a deadline", about)
 
     # The histogram knows a time to 1 %, so within() can err by the deliveries that lie so near the limit.

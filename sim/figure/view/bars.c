@@ -1,59 +1,59 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Draws a total and its parts as stacked bars, such as the bytes of first copies, duplicates and control messages. */
 #include <math.h>
-#include <stdlib.h>
 
 #include "core/compare.h"
 #include "figure/view/rows.h"
 #include "report/outside_window.h"
-#include "report/traffic.h"
+#include "report/stored/late_copies.h"
 
 #define NEARLY_COMPLETE 0.99 /* a higher delivery ratio does not shorten a bar visibly */
 
-/* The numerator of a metric in one run, or its value if it is no ratio; NaN if the run does not have it.  It leaves out
- * the amount in `outside`, which may be NULL. */
-static double amount_of(const Samples *samples, const PlotCell *cell, const OutsideWindow *outside, const char *name,
-                        uint32_t replication)
+enum { HEADERS = METRIC_PARTS - 1 };
+
+/* For each of the runs, the numerator of a metric, or its value if it is no ratio; NaN if the run does not have it.  It
+ * counts late copies, and leaves out the amount in `outside`, which may be NULL.  Free the array. */
+static double *amounts_of(const Samples *samples, RowId row, const GArray *runs, const OutsideWindow *outside,
+                          const char *name)
 {
-    guint count;
-    const Sample *list = samples_of_named(samples, cell->row, name, &count);
-    const Sample *found = count ? bsearch(&replication, list, count, sizeof *list, compare_u32) : NULL;
-    if (!found)
-        return NAN;
-    double amount = isnan(found->numerator) ? found->value : found->numerator;
-    return amount - outside_window_amount(outside, replication, name);
+    g_autoptr(GArray) own = samples_runs(samples, row, ratio_with_late(samples, name));
+    double *amounts = g_new(double, runs->len + 1);
+    for (guint i = 0, at; i < runs->len; i++) {
+        uint32_t replication = g_array_index(runs, Sample, i).replication;
+        amounts[i] = NAN;
+        if (!g_array_binary_search(own, &replication, compare_u32, &at))
+            continue;
+
+        const Sample *found = &g_array_index(own, Sample, at);
+        double amount = isnan(found->numerator) ? found->value : found->numerator;
+        amounts[i] = amount - outside_window_amount(outside, replication, name);
+    }
+    return amounts;
 }
 
 /* Returns the total, and sets its parts.  A total per delivery is pooled; any other is the mean of the runs. */
 static Estimate total_of(const Samples *samples, const PlotCell *cell, const MetricParts *total, double *parts)
 {
-    guint count, known = 0;
-    const Sample *runs = samples_of_named(samples, cell->row, total->metric, &count);
-    g_autofree double *amounts = g_new(double, count + 1);
-    g_autofree double *divisors = g_new(double, count + 1);
+    g_autoptr(GArray) runs = samples_runs(samples, cell->row, total->metric);
     g_autoptr(OutsideWindow) outside = total->is_cost ? outside_window_read(samples, cell->row) : NULL;
-    double sum = 0;
+    g_autoptr(GPtrArray) lists = g_ptr_array_new_with_free_func(g_free);
+    for (int k = 0; k < METRIC_PARTS; k++)
+        g_ptr_array_add(lists, amounts_of(samples, cell->row, runs, outside, total->parts[k].upto));
 
-    for (const Sample *run = runs; runs && run < runs + count; run++) {
-        double all = amount_of(samples, cell, outside, total->parts[METRIC_PARTS - 1].upto, run->replication),
-               end = all;
-        double divisor = total->per ? amount_of(samples, cell, outside, total->per, run->replication) : 1;
-        if (!(divisor > 0) || !isfinite(all))
-            continue;
-
-        amounts[known] = all;
-        divisors[known++] = divisor;
-        sum += all;
-        for (int k = METRIC_PARTS - 1; k >= 0; k--) {
-            double start =
-                k ? fmin(amount_of(samples, cell, outside, total->parts[k - 1].upto, run->replication), end) : 0;
+    double **ends = (double **)lists->pdata, *all = ends[HEADERS], sum = 0;
+    for (guint i = 0; i < runs->len; i++) {
+        double end = all[i] = fmax(all[i], ends[HEADERS - 1][i]);
+        sum += end;
+        for (int k = HEADERS; k >= 0; k--) {
+            double start = k ? fmin(ends[k - 1][i], end) : 0;
             parts[k] += end - start;
             end = start;
         }
     }
 
-    Estimate estimate = total->per ? statistics_ratio(amounts, divisors, known, SAMPLES_CONFIDENCE)
-                                   : plot_cell_judge(samples, cell, total->metric).estimate;
+    g_autofree double *divisors = total->per ? amounts_of(samples, cell->row, runs, outside, total->per) : NULL;
+    Estimate estimate = divisors ? statistics_ratio(all, divisors, runs->len, SAMPLES_CONFIDENCE)
+                                 : plot_cell_judge(samples, cell, total->metric).estimate;
     for (int k = 0; k < METRIC_PARTS && sum > 0; k++)
         parts[k] *= estimate.value / sum;
     return estimate;
@@ -61,7 +61,7 @@ static Estimate total_of(const Samples *samples, const PlotCell *cell, const Met
 
 static bool has_parts(const Samples *samples, const MetricParts *total)
 {
-    for (int k = 0; k < METRIC_PARTS; k++)
+    for (int k = 0; k < HEADERS; k++)
         if (samples_find(samples->metrics, total->parts[k].upto) < 0)
             return false;
     return true;
@@ -70,11 +70,12 @@ static bool has_parts(const Samples *samples, const MetricParts *total)
 /* Names the row with the lowest delivery ratio, because missing deliveries make its bar look cheap. */
 static void explain_lowest_ratio(const Rows *rows)
 {
+    const char *ratio = ratio_with_late(rows->samples, "delivery_ratio");
     const PlotCell *worst = NULL;
     double least = NEARLY_COMPLETE;
     for (guint i = 0; i < rows->roles->cells->len; i++) {
         const PlotCell *cell = plot_cell(rows->roles, i);
-        double reached = samples_named(rows->samples, cell->row, "delivery_ratio").value;
+        double reached = samples_named(rows->samples, cell->row, ratio).value;
         if (reached < least) {
             least = reached;
             worst = cell;
@@ -83,29 +84,9 @@ static void explain_lowest_ratio(const Rows *rows)
     if (!worst || rows->roles->cells->len < 2)
         return;
 
-    g_autofree char *name = plot_picture_name(rows->roles, worst);
+    g_autofree char *name = plot_picture_name(rows->roles, worst), *label = measure_label(ratio);
     const char *share = view_quantity("delivery_ratio", &(Estimate){ .value = least });
-    plot_sheet_caveat(rows->sheet, "The delivery ratio is lowest for %s: %s.", name, share);
-}
-
-/* The results do not say to which part the overhead of a segment belongs. */
-static void explain_segments(const Rows *rows, const MetricParts *total)
-{
-    if (!g_str_equal(total->parts[METRIC_PARTS - 1].upto, "bytes"))
-        return;
-
-    bool has_segments = false;
-    for (guint i = 0; i < rows->roles->cells->len && !has_segments; i++) {
-        const PlotCell *cell = plot_cell(rows->roles, i);
-        has_segments = traffic_segment_bytes(rows->samples, cell->row) > 0;
-    }
-    if (!has_segments)
-        return;
-
-    const char *treatment = g_str_equal(total->metric, "bytes")
-                                ? "the bars leave them out, unlike the bytes sent per byte delivered"
-                                : "they are divided among the parts in proportion to their sizes";
-    plot_sheet_explain(rows->sheet, "Connections add 80\u00a0B per segment; %s.", treatment);
+    plot_sheet_caveat(rows->sheet, "The %s is lowest for %s: %s.", label, name, share);
 }
 
 PlotSheet *rows_of_parts(Rows *rows)
@@ -129,6 +110,7 @@ PlotSheet *rows_of_parts(Rows *rows)
         axis_rename(axis, total->label);
 
     double widest = 0;
+    bool has_headers = false;
     for (guint i = 0; i < count; i++) {
         Estimate mean = g_array_index(means, Estimate, i);
         FrameRow row = rows_start(rows, i);
@@ -137,12 +119,13 @@ PlotSheet *rows_of_parts(Rows *rows)
         for (int k = 0; k < METRIC_PARTS; k++)
             row.parts[k] = parts[i * METRIC_PARTS + k] * axis->scale.factor;
 
+        has_headers |= row.parts[HEADERS] > 0;
         widest = fmax(widest, fmax(mean.value - mean.low, mean.high - mean.value) / mean.value);
         row.words = rows_keep(rows, view_number(&mean, axis->scale));
         rows_add(rows, row);
     }
 
-    for (int k = 0; k < METRIC_PARTS; k++)
+    for (int k = 0; k < HEADERS + has_headers; k++)
         rows->frame.parts[k] = total->parts[k].name;
     rows->frame.heads[1] = "total";
 
@@ -152,7 +135,8 @@ PlotSheet *rows_of_parts(Rows *rows)
 
     view_describe(rows->sheet, axis->noun, NULL, rows->roles, NULL);
     plot_sheet_explain(rows->sheet, "%s", total->about);
-    explain_segments(rows, total);
+    if (has_headers)
+        plot_sheet_explain(rows->sheet, "The headers are the 80\u00a0B per segment that connections add.");
     explain_lowest_ratio(rows);
     view_caveat(rows->sheet, rows->roles, total->metric);
     view_statistics(rows->sheet, view_runs(rows->roles, total->metric), NULL);

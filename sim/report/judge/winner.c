@@ -110,7 +110,7 @@ static bool lead_comes_from_fewer_cases(const Samples *samples, const char *metr
     if (measure_find(metric) != measure_find("latency_max_ms") || !measure_is_built_in(metric))
         return false;
 
-    const char *count = measure_of_same_part("deliveries", metric);
+    const char *count = ratio_with_late(samples, measure_of_same_part("deliveries", metric));
     double own = samples_value(samples, winner, count);
     int p99 = samples_find(samples->metrics, measure_of_same_part("latency_p99_ms", metric));
     if (p99 < 0 || own >= CAVEAT_FULL_COVERAGE * samples_value(samples, rival, count))

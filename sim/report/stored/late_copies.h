@@ -8,7 +8,8 @@
 /* SIM_NEVER if the row has no deadline. */
 SimTime row_deadline(const Samples *samples, RowId row);
 
-/* Returns the metric that is like `ratio` with the late copies; `ratio` itself if the results have none. */
+/* Returns the metric that is like `ratio` with the late copies; `ratio` itself if the results have none.  It may also be
+ * the count `deliveries`. */
 const char *ratio_with_late(const Samples *samples, const char *ratio);
 
 /* If some rows have such a metric, gives the others their delivery ratio under its name. */
