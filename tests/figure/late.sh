@@ -16,16 +16,9 @@ chain=("${news[@]}" '[overlay]' 'kind = chain' 'nodes = 3' '[plot t]' 'x = time'
        '[plot all]' 'y = latency_p99_ms' '[failure f]' 'kind = spike' 'at = 3.5 s')
 draw slow "${base[@]}" 'deadline = 60 ms' "${chain[@]}" 'extra = 100 ms' 'until = 6.5 s'
 readable
-has t "the latency over time says that it has no late copies" 'latency of deliveries within 60 ms (ms)' \
-    'deadline: 60 ms'
-has all "and so does that of the whole run" 'latency p99 of deliveries within 60 ms (ms)'
-equals "$(awk -F '\t' '$1 == "p99" { last = $2 } !NF && last { print last; exit }' "$data/t.tsv")" 4 \
-    "its curve ends where all copies begin to be late"
-equals "$(cells t '$1 == "p99" && $2 > 4' '$2' | cut -d ' ' -f 1)" 7 "and goes on with the next message in time"
-draw ever "${base[@]}" 'deadline = 60 ms' "${chain[@]}" 'extra = 100 ms'
-holds "$(label t xmax) > 9" "the axis has the messages that are late until the end"
-draw early "${base[@]}" 'deadline = 60 ms' "${chain[@]}" 'extra = 5 ms'
-has t "if no copy is missing, the title is plain" 'latency (ms)'
+has t "the latency over time shows the deadline" 'latency (ms)' 'deadline: 60 ms'
+has all "and no label names it" 'latency p99 (ms)'
+equals "$(cells t '$1 == "p99" && $2 > 4 && $2 < 7' '$3' | tr ' ' '\n' | sort -u)" 220 "the curve has the late copies"
 
 # The source of a star gets 200 ms of work each 100 ms, from 0.05 s to 3.95 s.  At 2 s, it has got 4 s and done 1.95 s.
 # A connection adds 80 bytes to each 1,000.

@@ -107,7 +107,7 @@ def run_add(db, sections, run, variant, point, row):
                 row["gaps"] += waits
                 row[f"gaps of {node}"] += waits
 
-    for pair, (published, delivered) in in_time.items():
+    for pair, (published, delivered) in (in_time | late).items():
         if pair not in absent and is_addressed(pair[2], pair[0], published, delivered):
             if not any(published < down <= delivered for down, _, _ in outages.get(pair[2], ())):
                 row["latency"].append(delivered - published)

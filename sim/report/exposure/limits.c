@@ -36,7 +36,8 @@ bool deadline_is_far(const RunSet *runs)
     if (!isfinite(deadline))
         return true;
 
-    bool has_late = runs_total(runs, "late_ratio").max > 0; /* such as those after a restart, which have no latency */
+    /* A copy after a restart has no latency.  Results without late_ratio do not tell late copies from lost ones. */
+    bool has_late = runs_total(runs, "delivery_ratio").mean < 1 && runs_total(runs, "late_ratio").max != 0;
     return !has_late && deadline >= SAFETY_FACTOR * runs_total(runs, "latency_max_ms").max * SIM_MS;
 }
 

@@ -57,13 +57,11 @@ static const FigureCase bands[] = {
 
 static const FigureCase names[] = {
     { "a ratio names its deadline", ONE(delivery_ratio, "1", "0.5") DEADLINE, "draws ratio within 2 s" },
-    { "so does a latency with misses", ONE(latency_p99_ms, "1", "2") "delivery_ratio: 1/2;" DEADLINE,
-      "draws of deliveries within 2 s; says Latency p99 of deliveries within 2 s" },
-    { "but not without them", ONE(latency_p50_ms, "1", "2") DEADLINE, "omits within" },
+    { "but no latency does", ONE(latency_p99_ms, "1", "2") "delivery_ratio: 1/2;" DEADLINE, "omits within" },
     { "nor a count", ONE(messages, "1", "2") "delivery_ratio: 1/2;" DEADLINE, "omits within" },
-    { "two latencies name it too",
+    { "nor two latencies",
       "x = variant; y = latency_p50_ms, latency_p99_ms; latency_p50_ms: 1; latency_p99_ms: 2; delivery_ratio: 1/2;" DEADLINE,
-      "draws within 2 s; omits percentile" },
+      "omits within; omits percentile" },
     { "equal labels stand once", "x = variant; y = zmq_queued, queue_queued; zmq_queued: 1; queue_queued: 2",
       "draws zmq_queued; draws queue_queued; omits end and messages" },
     { "a fixed value", "x = variant; y = messages; at = 10;" PAIR(a, messages, "1", "2"),

@@ -27,7 +27,7 @@ static const FigureCase lines[] = {
     { "not 100 %", SHARES "value = 100 %", "omits Goal" },
     { "none far below the shares", SHARES "value = 20 %", "omits Goal" },
     { "a share on the axis of misses", "y-scale = misses;" SHARES "value = 95 %", "says 95 % (5 % missed) (dashed" },
-    { "a deadline", TWO "[scenario]; deadline = 120 ms", "says 120 ms (dashed; says do not count" },
+    { "a deadline", TWO "[scenario]; deadline = 120 ms", "says 120 ms (dashed; says are misses" },
     { "a far one", TWO "[scenario]; deadline = 400 ms; delivery_ratio: 0.5", "says 400 ms (outside" },
     { "one line for each place", TWO GOAL("e", "80") "[scenario]; deadline = 80 ms", "says Deadline; omits Goal" },
     { "a written line is always shown", TWO "marks = far 900 ms;" GOAL("e", "80"), "says 900 ms (dashed; omits Goal" },

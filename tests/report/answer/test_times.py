@@ -48,21 +48,21 @@ def check_times(what, runs_of):
                   f"{what}: {row['variant']} reaches {percent} % after {wanted:.1f} ms", got)
 
 
-def latencies(rows, run_id, deadline):
+def latencies(rows, run_id):
     times = []
     for second in SECONDS:
         down = {node for node, in rows("SELECT node FROM event WHERE run = ? AND kind = 'down' AND time_s <= ?",
                                        run_id, second)}
-        arrivals = dict(rows("SELECT node, delivered_s FROM delivery WHERE run = ? AND published_s = ?",
+        arrivals = dict(rows("SELECT node, delivered_s FROM delivery WHERE run = ?1 AND published_s = ?2 UNION "
+                             "SELECT node, delivered_s FROM arrival WHERE run = ?1 AND published_s = ?2",
                              run_id, second))
         times += [1000 * (arrivals.get(node, math.inf) - second) for node in set(range(1, NODES)) - down]
-    return [time if time <= deadline else math.inf for time in times]
+    return times
 
 
 def deliveries(what, failure):
     rows = run(scenario(FAMILIES + failure), "-j", 1)
-    deadline = 450 if "deadline" in failure else math.inf
-    check_times(what, lambda variant: [latencies(rows, run_id, deadline)
+    check_times(what, lambda variant: [latencies(rows, run_id)
                                        for run_id, in rows("SELECT id FROM run WHERE variant = ?", variant)])
 
 

@@ -161,32 +161,6 @@ static void shares_count_the_latencies_up_to_the_limit(void)
     }
 }
 
-/* A bucket begins at 2^20 ns, just before the deadline of row a.  That row delivers half in time. */
-static void a_divided_bucket_gives_no_lead(void)
-{
-    static const struct {
-        const char *latencies;
-        double lead;
-    } rows[] = {
-        { "5 1048576*3", 0 },
-        { "5*3 1048576", 0.25 },
-        { "1048576 2e6*3", -0.25 },
-        { "5 1048576*3; scenario.deadline = 1.05 ms", 0.5 },
-    };
-    EACH_ROW (row, rows) {
-        g_autofree char *results = g_strconcat("[variant a]; scenario.deadline = 1.05 ms; [variant b];"
-                                               "delivery_ratio: 2/4; histogram latency: 5 5;"
-                                               "row b; delivery_ratio: 4/4; histogram latency: ",
-                                               row->latencies, NULL);
-        g_autoptr(Samples) samples = invent(results);
-        for (guint base = 0; base < 2; base++) {
-            RowPair pair = { .other = { 1 - base, 0 }, .base = { base, 0 } };
-            double found = latencies_difference(samples, WHOLE, pair, 1050000).difference.value;
-            g_assert_cmpfloat(found, ==, base ? -row->lead : row->lead);
-        }
-    }
-}
-
 static void earlier_catch_ups_have_other_times(void)
 {
     static const struct {
@@ -215,7 +189,6 @@ int main(int argc, char **argv)
     CASE(a_lower_ratio_costs_its_share_of_the_failure);
     CASE(passing_damage_is_at_most_twice_the_worst_run);
     CASE(shares_count_the_latencies_up_to_the_limit);
-    CASE(a_divided_bucket_gives_no_lead);
     CASE(earlier_catch_ups_have_other_times);
     return g_test_run();
 }

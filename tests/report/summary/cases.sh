@@ -72,6 +72,6 @@ for source in 0 1 2; do printf '[workload w%s]\nkind = publish\npublications = 1
 "$BANYAN" run chain.ini --replications 1 --format csv > out
 [ "$(grep ',reach_all_' out | cut -d , -f 3,4 | xargs)" = "reach_all_p50_ms,30 reach_all_max_ms,40 reach_all_share,1" ]
 outcome $? "the median and the largest time until all nodes have a publication"
-shows 0 ' 20\.0\* .* 33\.3 ' "with a deadline of 25 ms, one of three" \
+shows 0 ' 40\.0 .* 100\.0 ' "a deadline of 25 ms changes neither" \
     joined run chain.ini --replications 1 --fresh --set scenario.deadline=25ms --metric reach_all_max_ms,reach_all_share
 echo "1..$n"

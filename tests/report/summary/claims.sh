@@ -29,7 +29,7 @@ says five-metrics 'maximum .*duplicates .* [0-9].*\(%\).* median ' "the metrics 
 says runs-without-value '[0-9]\* .* \* [^*]* [0-9] of the 10 runs ' "runs without a value are marked"
 
 # ---- marks ----
-says deadline 'deadline .*stalled 9[12]\.[0-9] [^*]* 80\.0\* .*\* ' "a p99 says which deliveries it covers" --details
+says deadline 'deadline .*stalled 9[12]\.[0-9] [^*]* 5,080 [^*]*counts in latency' "a p99 covers the late copies" --details
 has ' far .* healthy 100\.0 .* stalled( [0-9.]+)* 0\.0 ' "a node set that the mean hides has a column"
 shows 0 'deadline [a-z ]*500 ms' "the set-up follows --set" joined run "$cases/deadline.ini" --fresh --set scenario.deadline=500ms
 says cut-off ' >9\.6[0-9]\*.* > ' "a latency that the end has cut is a lower bound"

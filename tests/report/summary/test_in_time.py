@@ -88,15 +88,14 @@ def spared_rows() -> None:
 def deadlines() -> None:
     down = CRASH + "at = 0 s; "
     study(down + "[variant tight] scenario.deadline = 10 ms; [variant none]; [variant slow] network.latency = 12 ms")
-    equal(lines(), [f"tight 33.3 - - - - {BASELINE}", "none 33.3 33.3 33.3 66.7 66.7 neither",
-                    "slow 0.0 33.3 33.3 33.3 66.7 tight"], "a pair is compared up to its shorter deadline")
+    equal(lines(), [f"tight 33.3 33.3 33.3 66.7 66.7 {BASELINE}", "none 33.3 33.3 33.3 66.7 66.7 neither",
+                    "slow 0.0 33.3 33.3 33.3 66.7 tight"], "the shares go past the deadline")
 
-    study(down + "[network] latency = 10.01 ms; [variant tight] scenario.deadline = 20 ms; [variant none]")
-    equal(verdicts(), ["neither"], "a delivery just after the rival's deadline gives no lead")
-
-    study(CRASH + "[network] latency = 11 ms; [scenario] deadline = 23 ms; " + CHAIN_AND_STAR)
-    equal(exported()["limits_ms"], [12, 15, 20, 23], "the last limit is at most the deadline")
-    equal(lines()[1], "star 0.0 0.0 0.0 0.0 chain", "a row without a delivery loses")
+    keys = CRASH + "[network] latency = 11 ms; " + CHAIN_AND_STAR
+    study(keys)
+    without = exported()["limits_ms"], lines()
+    study(keys + "[scenario] deadline = 15 ms")
+    equal((exported()["limits_ms"], lines()), without, "so it changes no limit, share or verdict")
 
 
 def groups() -> None:

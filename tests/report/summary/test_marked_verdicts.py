@@ -109,8 +109,7 @@ def a_growing_latency_is_a_lower_bound():
 def late_copies_are_no_missing_copies():
     study("[scenario] deadline = 5 ms; [variant late]; [variant lost] network.loss = 100 %")
     notes = text("compare", "out", "--format", "markdown", "--metric", P99)
-    check(notes.count("deadline=off") == 1 and "no delivery" not in notes,
-          "a note tells late copies from lost ones", notes)
+    check("| 20.0 | no delivery |" in notes, "late copies have a latency, and lost ones have none", notes)
 
 
 def a_note_names_only_its_own_table():

@@ -9,7 +9,7 @@ from lab import check, end, equal, run, text
 SETS = ("[scenario] replications = 50; [overlay] kind = kary-tree; arity = 2; nodes = 7; [protocol] kind = tree; "
         "[workload w] publications = 1; [failure f] kind = crash; count = 2; "
         "[nodes upper] members = 1..2; [nodes lower] members = 3..6")
-RESTARTS = ("[scenario] deadline = 1 s; replications = 3; [overlay] kind = kary-tree; arity = 3; nodes = 60; "
+RESTARTS = ("[scenario] deadline = 1 s; drain = 1 s; replications = 3; [overlay] kind = kary-tree; arity = 3; nodes = 60; "
             "[network] latency = uniform(10 ms, 100 ms); [protocol] kind = tree; repair = grandparent; recover = yes; "
             "[workload w] publications = 100; interval = 200 ms; [failure f] kind = churn; "
             "downtime = exponential(5 s); [sweep] failure.f.session = exponential(10 s), exponential(20 s)")
@@ -36,7 +36,7 @@ document = document_of(RESTARTS, "run", "s.ini", "-o", "out")
 latencies, costs = named_columns(document.partition("**Publications that restarted")[0], "*")
 check(all("latency" in name for name in latencies) and all("per" in name for name in costs) and latencies and costs,
       "one star is on latencies, and one on costs", (latencies, costs))
-check(re.search("deadline.*cost .* in time", document), "under a deadline, a note says what the cost is divided by")
+check(re.search("deadline.*counts in latency and cost", document), "a note says what a deadline acts on")
 
 document = document_of(QUEUES, "compare", "out")
 headings = markdown_tables(document)[-1].headings
