@@ -203,7 +203,7 @@ equal({("failure.f.at", "5 s"), ("failure.f.at", "20 s"), ("workload.news.interv
       {("failure.f.at", "5 s")}, "no change moves the failure out of the stream")
 
 # Half the upload makes the queue of the source overflow.
-queue = write("queue.ini", NETWORK + "upload = 40 kbit/s\nqueue = 20 kB\n[overlay]\nkind = star\nnodes = 5\n[protocol]\n"
+queue = write("queue.ini", NETWORK + "upload = 40 kbit/s\nqueue = 8 kB\n[overlay]\nkind = star\nnodes = 5\n[protocol]\n"
               "kind = tree\n[workload news]\nkind = publish\n")
 answer = ask("sensitivity", queue, "-o", "queue")
 equal((answer["metric"], effect(answer, "network.upload").get("metric")), ("latency_p50_ms", "delivery_ratio"),

@@ -53,8 +53,8 @@ def costs():
           float(stored["datagrams", "late_ratio"]["mean"]) > 0, "some runs deliver nothing, and some copies are late")
 
     for name in TOTALS:
-        # The figure of the bytes has them per delivery, in kB.
-        metric, factor = ("bytes_per_byte", SIZE / 1000) if name == "bytes" else (name, 1)
+        # The figure of the bytes has them per delivery.
+        metric, factor = ("bytes_per_byte", SIZE) if name == "bytes" else (name, 1)
         for variant, (total, parts) in bars(name).items():
             wanted = factor * float(stored[variant, metric]["mean" if name == "messages" else "pooled"])
             near([total, sum(parts)], [wanted] * 2, f"{name} of {variant}")
@@ -77,7 +77,7 @@ def final_states():
     text("run", f"{HERE}/../screens/orders.ini", "-o", "out", "--fresh", "-j", 1, "--replications", 2)
     text("plot", "out")
     stored = summary()
-    for variant, (total, parts) in bars("states").items():
+    for variant, (total, parts) in bars("final-states").items():
         completed = 100 * float(stored[variant, "completed_ratio"]["mean"])
         near([total, sum(parts), parts[0]], [100, 100, completed], f"the final states of {variant}")
 

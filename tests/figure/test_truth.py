@@ -367,7 +367,11 @@ class Figure:
             total, control, deliveries = (self.runs(row[0], self.point, name)
                                           for name in ("bytes", "control_bytes", "deliveries"))
             total, control = (factor * sum(values) / sum(deliveries) for values in (total, control))
-            wanted = [total, 1000 * factor, total - control - 1000 * factor, control]
+            (sent, useful), = self.db.execute(
+                "SELECT sum(numerator), sum(denominator) FROM metric JOIN run ON id = run "
+                "WHERE name = 'bytes_per_byte' AND variant = ? AND point = ?", (row[0], self.point))
+            whole = 1000 * factor * sent / useful
+            wanted = [whole, 1000 * factor, total - control - 1000 * factor, control, whole - total][:len(row) - 7]
             drawn = [float(text) for text in (row[2], *row[8:])]
             assert all(math.isclose(a, b, abs_tol=1e-6) for a, b in zip(drawn, wanted)), f"{drawn} is not {wanted}"
             numbers += wanted

@@ -170,7 +170,7 @@ static void a_condition_names_its_rows(void)
         { ALL REMARK(REMARK_START) "row b" ALL REMARK(REMARK_FORMING),
           "Timing for a, nodes crash *. Also, for b, the publications begin *" },
         { DEADLINES ALL "row b" ALL, "Deadline * of 1 s for a and 2 s for b. *" },
-        { DEADLINES LINE(a) LINE(b), "* Deadline a delivery counts only within its deadline. *" },
+        { DEADLINES LINE(a) LINE(b), "* Deadline a delivery ratio counts only copies within its deadline. *" },
         { "[scenario]; deadline = 1 s" LINE(a) LINE(b), "* Deadline * of 1 s. With nodes = 5, *" },
     };
     EACH_ROW (row, rows)

@@ -9,8 +9,9 @@ from lab import check, end, equal, run, text
 SETS = ("[scenario] replications = 50; [overlay] kind = kary-tree; arity = 2; nodes = 7; [protocol] kind = tree; "
         "[workload w] publications = 1; [failure f] kind = crash; count = 2; "
         "[nodes upper] members = 1..2; [nodes lower] members = 3..6")
-RESTARTS = ("[scenario] deadline = 1 s; drain = 1 s; replications = 3; [overlay] kind = kary-tree; arity = 3; nodes = 60; "
+RESTARTS = ("[scenario] deadline = 1 s; replications = 3; [overlay] kind = kary-tree; arity = 3; nodes = 60; "
             "[network] latency = uniform(10 ms, 100 ms); [protocol] kind = tree; repair = grandparent; recover = yes; "
+            "[failure g] kind = partition; nodes = 50..59; at = 0 s; "
             "[workload w] publications = 100; interval = 200 ms; [failure f] kind = churn; "
             "downtime = exponential(5 s); [sweep] failure.f.session = exponential(10 s), exponential(20 s)")
 QUEUES = ("[scenario] duration = 45 s; [workload w] publications = 40; [variant full] network.upload = 6 kbit/s; "

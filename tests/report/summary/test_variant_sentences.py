@@ -37,7 +37,7 @@ def variant_keys():
             ("network", "loss = 2 %", "2 % of the messages are lost"),
             ("network", "sites = 2", "2 sites"),
             ("network", "header = 40 B", "added to each message: 40 B"),
-            ("scenario", "deadline = 3 s", "a delivery counts only within a deadline of 3 s"),
+            ("scenario", "deadline = 3 s", "the delivery ratio has a deadline of 3 s"),
             ("scenario", "warmup = 500 ms", "the results leave out a warm-up of 500 ms"),
             ("overlay", "nodes = 7", "7 nodes"),
             ("group g", "join = 500 ms", "group g: members join at 500 ms"),

@@ -42,12 +42,12 @@ def healings() -> None:
     Result(scenario(PULL, split, "protocol.interval = 2 s"))
     equal(lengths(), [(10, 2)], "a longer try that delivers nothing more is not kept")
     Result(scenario(PULL, split, "failure.f.until = 50 s; scenario.deadline = 5 s"))
-    equal(lengths(), [(10, 1)], "no run waits beyond the deadline")
+    equal(lengths(), [(58, 2)], "a run waits beyond the deadline: until 50 s + 8 * 1 s")
 
-    # Without the deadline, the run would last until 18 s + 8 * 2 s.
+    # The run lasts until 18 s + 8 * 2 s.
     Result(scenario(PULL, split, "failure.f.until = 18 s; protocol.interval = 2 s; scenario.deadline = 25 s",
                     "scenario.cost-window = run"))
-    equal(lengths(), [(25, 2)], "nor does a longer try")
+    equal(lengths(), [(34, 2)], "and so does a longer try")
 
     # The only link is down at the start, for a time between 0 and 1,000 s.  Then it works for a second.
     flap = Result(scenario(PULL, "overlay.kind = chain; overlay.nodes = 2; protocol.interval = 100 ms",
