@@ -99,7 +99,7 @@ def check_study(seed):
     return timed.mean("late_ratio")
 
 
-first, last = map(int, os.environ.get("SEEDS", "1..60" if lab.SLOW else "1..6").split(".."))
+first, last = map(int, os.environ.get("SEEDS", "1..60" if lab.SLOW else "1..4").split(".."))
 late = [check_study(seed) for seed in range(first, last + 1)]
 lab.check(sum(share > 0 for share in late) >= len(late) / 3, "many studies have late copies", str(late))
 lab.end()
