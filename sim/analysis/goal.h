@@ -21,3 +21,6 @@ char *goal_bound_note(const Expect *goal);
 /* Returns the note that a search by the interruption favours slow settings; NULL if there is a deadline, or if neither
  * a goal (Expect *) nor the cost is the interruption.  Free it. */
 char *goal_lateness_note(const GPtrArray *goals, const char *cost, const Scenario *scenario);
+
+/* True if some goal must hold in every window. */
+bool goals_have_windows(const Plan *plan);

@@ -39,7 +39,7 @@ static GPtrArray *notices_of(const Tuning *tuning)
     if (lateness)
         notices_add(notices, NOTICE_NOTE, "%s", lateness);
 
-    if (headline_has_window(tuning->samples))
+    if (headline_has_window(tuning->samples) && goals_have_windows(tuning->plan))
         notices_add(notices, NOTICE_NOTE, "a goal counts the %s if that is worse than the whole stream",
                     headline_window_words(tuning->samples));
 

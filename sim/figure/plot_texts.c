@@ -52,7 +52,15 @@ bool plot_write_goals(const char *directory, Samples *samples, GError **error)
     g_autoptr(Plan) plan = goals_form_table(samples) ? repeat_plan_if_expecting(samples) : NULL;
     g_autoptr(Goals) goals = plan ? goals_judge(plan, samples) : NULL;
     g_autoptr(Document) table = goal_table_alone(goals);
-    return !table || write_table(directory, "goals", samples, table, error);
+    if (table)
+        return write_table(directory, "goals", samples, table, error);
+
+    /* The table of an earlier study would seem to be of this one. */
+    static const char *const names[] = { "goals.table.tex", "goals.table.md" };
+    for (size_t i = 0; i < G_N_ELEMENTS(names); i++)
+        if (!output_is_foreign(directory, names[i]) && !output_remove(directory, names[i], OUTPUT_TEXT, error))
+            return false;
+    return true;
 }
 
 static void add_variant_comments(Document *document, const Samples *samples)

@@ -26,6 +26,14 @@ const MetricName retired_metrics[] = {
       "delivery_ratio of the publications from the run's first failure in mid-stream to the end" },
     { "window_start_s", "s", "first failure of the study", BETTER_NEITHER, 0,
       "earliest time at which a failure in mid-stream can begin, in any variant, case or sweep point" },
+    { "delivery_ratio_slowest", "%", "delivery ratio, slowest window", BETTER_HIGHER, 0,
+      "delivery_ratio of the window of latency_worst_p99_ms" },
+    { "latency_slowest_mean_ms", "ms", "mean latency, slowest window", BETTER_LOWER, 0,
+      "latency_mean_ms of the window of latency_worst_p99_ms" },
+    { "latency_lossiest_p99_ms", "ms", "latency p99, window with most misses", BETTER_LOWER, 0,
+      "latency_p99_ms of the window of delivery_ratio_worst" },
+    { "latency_lossiest_mean_ms", "ms", "mean latency, window with most misses", BETTER_LOWER, 0,
+      "latency_mean_ms of the window of delivery_ratio_worst" },
     METRIC_END
 };
 
@@ -37,18 +45,24 @@ METRIC_TEXTS(retired_metrics, { "recovery_ms outage_ms delivery_drop_ms", METRIC
              { "delivery_drop_ms", METRIC_UNDEFINED_IF, "the run has not recovered" })
 
 METRIC_TEXTS(retired_metrics,
-             { "delivery_ratio_since delivery_ratio_since_own", METRIC_SUCCESSOR, "delivery_ratio_worst" },
-             { "latency_since_p99_ms", METRIC_SUCCESSOR, "latency_worst_p99_ms" })
+             { "delivery_ratio_since delivery_ratio_since_own delivery_ratio_slowest", METRIC_SUCCESSOR,
+               "delivery_ratio_worst" },
+             { "latency_since_p99_ms latency_lossiest_p99_ms", METRIC_SUCCESSOR, "latency_worst_p99_ms" },
+             { "latency_slowest_mean_ms latency_lossiest_mean_ms", METRIC_SUCCESSOR, "latency_worst_mean_ms" })
 
-METRIC_TEXTS(retired_metrics, { "latency_since_p99_ms", METRIC_TAIL, TAIL_P99 },
-             { "latency_since_p99_ms", METRIC_PERCENTILE, "99" },
-             { "latency_since_p99_ms", METRIC_HISTOGRAM, "latency_since" })
+METRIC_TEXTS(retired_metrics, { "latency_since_p99_ms latency_lossiest_p99_ms", METRIC_TAIL, TAIL_P99 },
+             { "latency_since_p99_ms latency_lossiest_p99_ms", METRIC_PERCENTILE, "99" },
+             { "latency_since_p99_ms", METRIC_HISTOGRAM, "latency_since" },
+             { "latency_lossiest_p99_ms", METRIC_HISTOGRAM, "latency_lossiest" },
+             { "latency_lossiest_p99_ms", METRIC_ELSE_HISTOGRAMS, "latency_worst,latency" })
 
 METRIC_CASES(retired_metrics,
              { "latency_since_p99_ms", "delivery_ratio_since", 0.99, "Latency covers successful deliveries only." },
+             { "latency_lossiest_p99_ms", "delivery_ratio_worst", 0.99, "Latency covers successful deliveries only." },
              { "recovery_ms", "recovered_share", 1, "The time to recover counts only the failures with a recovery." },
              { "delivery_drop_ms", "delivery_recovered", 1, "The longest dip covers only the runs that recover." })
 
 METRIC_FACTS(retired_metrics, { "delivery_ratio_at_send delivery_recovered recovered_share", METRIC_OF_TRIALS },
-             { "delivery_ratio_since delivery_ratio_since_own", METRIC_OF_TRIALS },
-             { "delivery_ratio_at_send delivery_ratio_since delivery_ratio_since_own", METRIC_OF_RECEIVERS })
+             { "delivery_ratio_since delivery_ratio_since_own delivery_ratio_slowest", METRIC_OF_TRIALS },
+             { "delivery_ratio_at_send delivery_ratio_since delivery_ratio_since_own delivery_ratio_slowest",
+               METRIC_OF_RECEIVERS })

@@ -71,26 +71,43 @@ static char *case_named_by(const char *assignment)
     return names_case ? g_strdup(g_strstrip(sides[1])) : NULL;
 }
 
-/* True for the section of one of these cases, and for a goal or plot that selects one of them. */
-static bool concerns_any(const Section *section, GPtrArray *names)
+static bool has_name(GPtrArray *names, const char *name)
 {
-    if (g_str_equal(section->kind, "case"))
-        return section->name && g_ptr_array_find_with_equal_func(names, section->name, g_str_equal, NULL);
+    return name && g_ptr_array_find_with_equal_func(names, name, g_str_equal, NULL);
+}
 
-    bool is_plot = g_str_equal(section->kind, "plot");
-    const Entry *entry =
-        is_plot || g_str_equal(section->kind, "expect") ? section_entry(section, is_plot ? "at" : "where") : NULL;
-    g_auto(GStrv) conditions = parse_list(entry ? entry->value : "");
-    guint named = 0;
-    bool selects = false;
+/* Removes these cases from `where` of a goal, or `at` of a plot.  Returns false if it has selected only them. */
+static bool drop_cases(Entry *entry, GPtrArray *names)
+{
+    g_auto(GStrv) conditions = parse_list(entry->value);
+    g_autoptr(GString) kept = g_string_new("");
+    bool drops = false, keeps_case = false;
     for (char **condition = conditions; *condition; condition++) {
         g_autofree char *name = case_named_by(*condition);
-        named += name != NULL;
-        selects |= g_ptr_array_find_with_equal_func(names, name ? name : *condition, g_str_equal, NULL);
+        if (has_name(names, name ? name : *condition)) {
+            drops = true;
+            continue;
+        }
+
+        keeps_case |= name != NULL;
+        g_string_append_printf(kept, "%s%s", kept->len ? ", " : "", *condition);
     }
 
-    /* A goal with two cases stays, so that its error is reported. */
-    return selects && (is_plot || named < 2);
+    if (drops && keeps_case)
+        entry->value = (char *)g_intern_string(kept->str);
+    return !drops || keeps_case;
+}
+
+/* True for the section of one of these cases, and for a goal or plot that selects only them. */
+static bool concerns_only(const Section *section, GPtrArray *names)
+{
+    if (g_str_equal(section->kind, "case"))
+        return has_name(names, section->name);
+
+    bool is_plot = g_str_equal(section->kind, "plot");
+    Entry *entry =
+        is_plot || g_str_equal(section->kind, "expect") ? section_entry(section, is_plot ? "at" : "where") : NULL;
+    return entry && !drop_cases(entry, names);
 }
 
 static void keep_case(Ini *file, const char *name, Faults *faults)
@@ -108,7 +125,7 @@ static void keep_case(Ini *file, const char *name, Faults *faults)
     }
 
     for (guint i = file->sections->len; i-- > 0;)
-        if (concerns_any(file->sections->pdata[i], others))
+        if (concerns_only(file->sections->pdata[i], others))
             g_ptr_array_remove_index(file->sections, i);
 }
 

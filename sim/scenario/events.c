@@ -2,7 +2,8 @@
 /* The events of a scenario, which make tables and goals use the worst window (metric/window.c).
  *
  * An event is a failure that can begin in mid-stream, or that begins earlier and has a written end in mid-stream.  So is
- * a short workload beside a long one.  Other failures are background, such as churn from the start. */
+ * a short workload beside a long one.  Other failures are background, such as churn from the start.  The amount of a
+ * failure does not matter, so that a sweep from 0 % has one yardstick. */
 #include <math.h>
 
 #include "core/duration.h"
@@ -11,8 +12,6 @@
 #include "scenario/failure_times.h"
 #include "scenario/make.h"
 #include "workload/publish.h"
-
-enum { FEWEST_PUBLICATIONS = 5 }; /* in a window; with fewer, chance decides which is the worst */
 
 /* A workload, or all of them together.  The times are in ns. */
 typedef struct {
@@ -83,8 +82,7 @@ static SimTime failure_event(const Part *failure, const Stream *stream)
     if (length.earliest >= 0 && (end.earliest < 0 || failure_later(at.latest, length.latest) < end.earliest))
         end = (WrittenTimes){ failure_later(at.earliest, length.earliest), failure_later(at.latest, length.latest) };
 
-    bool is_event = can_be_in_mid_stream(at, stream) || can_be_in_mid_stream(end, stream);
-    return is_event && !failure_has_zero_amount(failure) ? at.earliest : -1;
+    return can_be_in_mid_stream(at, stream) || can_be_in_mid_stream(end, stream) ? at.earliest : -1;
 }
 
 guint failures_count_events(const Scenario *scenario)
@@ -129,7 +127,7 @@ static void check_length(const Making *making, const Stream *stream, SimTime las
 static void check_rate(const Making *making, const Stream *stream)
 {
     SimTime window = making->scenario->settings.worst_window;
-    double enough = FEWEST_PUBLICATIONS / stream->rate;
+    double enough = WINDOW_PUBLICATIONS / stream->rate;
     if ((double)window >= enough * (1 - 1e-9) || stream->last - stream->first < (double)window)
         return;
 
@@ -138,7 +136,7 @@ static void check_rate(const Making *making, const Stream *stream)
     keys_note(making_keys(making, "workload", stream->part->name), NULL,
               "a window of %s has fewer than %d publications, so single ones decide the worst window; write "
               "worst-window = %s in [scenario]",
-              length, FEWEST_PUBLICATIONS, longer);
+              length, WINDOW_PUBLICATIONS, longer);
 }
 
 void making_events(Making *making)

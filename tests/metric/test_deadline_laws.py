@@ -24,7 +24,7 @@ PARTS = ["", "[nodes some]\nmembers = 3..9\n", "[workload other]\nkind = publish
          "[record]\nnodes = yes\n"]
 
 # What may differ: the shares in time, their number, the interruption, and the wall time.
-IN_TIME = re.compile(r"delivery_ratio(?!_slowest)|atomic_ratio|late_ratio|arrival_ratio|first_copies|deliveries\b|interruption"
+IN_TIME = re.compile(r"delivery_ratio|atomic_ratio|late_ratio|arrival_ratio|first_copies|deliveries\b|interruption"
                      r"|(missed|late)_share|\w+_by_(depth|age)|wall_s|events_per_s")
 SHOWN = "latency_p99_ms,latency_worst_p99_ms,latency_max_ms,hops_mean,bytes_per_byte"
 

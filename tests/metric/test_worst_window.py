@@ -95,12 +95,12 @@ def by_hand():
 
     # Each pair of nodes is 10 ms apart, and node 1 forwards when its pause ends.
     pause = "[workload w] publications = 40; [failure p] kind = pause; nodes = 1; at = 20 s; until = 20500 ms"
-    expect("the slowest window has the pause", pause, latency_worst_p99_ms=510, delivery_ratio_slowest=1,
-           latency_slowest_mean_ms=(9 * 30 + 1010) / 20, latency_lossiest_p99_ms=20, latency_lossiest_mean_ms=15)
+    expect("the slowest window has the pause", pause, latency_worst_p99_ms=510,
+           latency_worst_mean_ms=(9 * 30 + 1010) / 20)
 
     # Node 4 is two hops away, so each window has the same p99.  The crash removes two of the three nearer receivers.
-    expect("the higher mean breaks a tie, also with fewer deliveries", TREE + CRASH + "nodes = 2..3; at = 50 s; "
-           "[overlay] nodes = 5", latency_worst_p99_ms=20, latency_slowest_mean_ms=(10 + 20) / 2)
+    expect("the mean has its own window", TREE + CRASH + "nodes = 2..3; at = 50 s; "
+           "[overlay] nodes = 5", latency_worst_p99_ms=20, latency_worst_mean_ms=(10 + 20) / 2)
 
     quorum = outage + "[scenario] answer = quorum(80 %); "
     expect("a quorum has its own window", quorum, **{"quorum_worst(80 %)": 0.6, "quorum_time_worst(80 %)": 30})
@@ -119,8 +119,8 @@ def threads():
                      "interval = 200 ms; [network] latency = uniform(10 ms, 400 ms); loss = 20 %; "
                      "[nodes some] members = 100..150; [failure c] kind = crash; fraction = 30 %; at = 9 s")
     one, two = (run(study, "-j", 1, "--threads", count)("SELECT name, value, numerator FROM metric WHERE name LIKE "
-                "'%worst%' OR name LIKE '%slowest%' OR name LIKE '%lossiest%'") for count in (1, 2))
-    check(len(one) > 12 and one == two, "two threads find the same windows", f"{one}\n{two}")
+                "'%worst%'") for count in (1, 2))
+    check(len(one) > 8 and one == two, "two threads find the same windows", f"{one}\n{two}")
 
 
 def events():
@@ -139,7 +139,7 @@ def events():
             ("a crash after the stream", CRASH + "at = 500 s", False),
             ("a crash after the run", CRASH + "at = 50 s; [scenario] duration = 40 s; "
              "[workload w] interval = exponential(1 s)", False),
-            ("a crash of no nodes", "[failure b] kind = crash; count = 0; at = 3 s", False),
+            ("a crash of no nodes", "[failure b] kind = crash; count = 0; at = 3 s", True),
             ("a drawn time", CRASH + "at = uniform(0 s, 9 s)", True),
             ("churn from the start", "[failure c] kind = churn; session = 50 s; downtime = 5 s", False),
             ("a trace that begins late", "[failure t] kind = churn; trace = late.csv; nodes = 1", True),

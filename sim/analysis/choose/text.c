@@ -191,8 +191,30 @@ static double cell_value(const Choice *choice, const Standing *standing, const c
     return standing_cell(standing, metric).estimate.value;
 }
 
+/* Returns NULL unless the time of a goal on this metric would contradict its verdict.  Free the text. */
+static char *share_cell(const Choice *choice, const Standing *standing, const char *metric)
+{
+    const GPtrArray *goals = choice->question->base->expects;
+    for (guint i = 0; standing->samples && i < goals->len; i++) {
+        const Expect *goal = goals->pdata[i];
+        if (!g_str_equal(goal->metric, metric))
+            continue;
+
+        GoalCondition condition = expectation_in_row(goal, standing->samples, (RowId){ 0, 0 });
+        if (condition_needs_share(goal, &condition))
+            return condition_share_cell(&condition);
+    }
+    return NULL;
+}
+
 static void add_cell(Table *table, const Choice *choice, const Standing *standing, const char *metric)
 {
+    char *share = share_cell(choice, standing, metric);
+    if (share) {
+        table_take(table, share);
+        return;
+    }
+
     JudgedCell cell = standing_cell(standing, metric);
     cell.estimate.value = cell_value(choice, standing, metric);
     if (isnan(cell.estimate.value)) {
@@ -204,7 +226,7 @@ static void add_cell(Table *table, const Choice *choice, const Standing *standin
         value_cell(&cell.estimate, scale_of(choice, metric), summary_symbols(cell.marks & MARKS_STARRED));
     table_add_value(table, &text, false);
     table_explain_symbols(table, cell.marks);
-    if (standing->samples && headline_has_window(standing->samples))
+    if (standing->samples && headline_has_window(standing->samples) && goals_have_windows(choice->question->base))
         table_note(table, "", "The column of a goal shows the %s if that is worse than the whole stream.",
                    headline_window_words(standing->samples));
 }
@@ -284,10 +306,29 @@ static void explain_winner(Document *document, const Choice *choice)
     }
 }
 
+/* Names the first protocol that misses a goal only in a window. */
+static void explain_window_miss(Document *document, const Choice *choice)
+{
+    const GPtrArray *goals = choice->question->base->expects;
+    for (const Standing *one = choice->standings; one < standings_end(choice); one++) {
+        for (guint i = 0; one->samples && one->verdict == VERDICT_MISSES && i < goals->len; i++) {
+            Verdict verdict = goal_judge(goals->pdata[i], one->samples, (RowId){ 0, 0 });
+            if (!verdict.misses_only_window)
+                continue;
+
+            g_autofree char *name = name_of(choice, one), *setting = g_strconcat(" by ", name, NULL);
+            g_autofree char *text = verdict_window_text(&verdict, one->samples, setting);
+            document_note(document, "", "%s", text);
+            return;
+        }
+    }
+}
+
 static void explain_table(Document *document, const Choice *choice)
 {
     for (const Standing *one = choice->standings; one < standings_end(choice); one++)
         explain_verdict(document, choice, one);
+    explain_window_miss(document, choice);
     document_note(document, "",
                   "The physical limit is a bound from the latencies and bandwidths alone, which no protocol can beat.");
 

@@ -31,12 +31,6 @@ static char *name_of(const Tuning *tuning, const Candidate *setting)
     return g_strconcat(named ? variant : "", named && *label ? " with " : "", point, NULL);
 }
 
-static bool has_share_in_time(const Candidate *setting)
-{
-    return setting->in_all_runs.is_of_share && setting->in_all_runs.judged.count &&
-           !setting->verdict.deciding.lacks_end;
-}
-
 /* Only shares and times have one; else "". */
 static const char *goal_unit(const Expect *goal)
 {
@@ -227,6 +221,14 @@ static void add_value(Table *table, const Tuning *tuning, const Candidate *setti
     }
 
     const Expect *goal = setting->goal;
+    if (condition_needs_share(goal, &setting->in_all_runs)) {
+        table_take(table, condition_share_cell(&setting->in_all_runs));
+        table_add(table, "");
+        if (setting->in_all_runs.is_of_share)
+            table_note(table, "", "A goal on a percentile counts a miss as never arriving.");
+        return;
+    }
+
     if (!goal->against && cell_has_equal_runs(&(JudgedCell){ .estimate = value })) {
         ExposedRatio ratio = { value, &validity_of(tuning->samples, setting->row)->exposure };
         if (!delivery_needs_interval(goal->metric, ratio))
@@ -357,18 +359,19 @@ static void add_endless(Document *document, const Tuning *tuning)
     }
 }
 
-/* Names the last setting before the best whose percentile is within its limit only because it leaves out the misses. */
-static void add_misses(Document *document, const Tuning *tuning)
+/* Names the cheapest setting that misses its goal only in a window. */
+static void add_window_miss(Document *document, const Tuning *tuning)
 {
-    const Candidate *last = NULL, *end = tuning->best ? tuning->best : tuning->settings + tuning->count;
-    for (const Candidate *s = tuning->settings; s < end; s++)
-        if (has_share_in_time(s) && s->state == CANDIDATE_MISSES && expectation_holds(s->goal, s->value.value))
-            last = s;
-    if (!last)
-        return;
+    const Candidate *end = tuning->best ? tuning->best : tuning->settings + tuning->count;
+    for (const Candidate *s = tuning->settings; s < end; s++) {
+        if (s->state != CANDIDATE_MISSES || !s->verdict.misses_only_window)
+            continue;
 
-    g_autofree char *name = name_of(tuning, last), *share = goal_share_text(last->goal, &last->in_all_runs);
-    document_note(document, "", "A goal on a percentile counts a miss as never arriving; for %s, %s.", name, share);
+        g_autofree char *name = name_of(tuning, s), *setting = g_strconcat(" by ", name, NULL);
+        g_autofree char *text = verdict_window_text(&s->verdict, tuning->samples, setting);
+        document_note(document, "", "%s", text);
+        return;
+    }
 }
 
 static void add_confirmation(Document *document, const Tuning *tuning)
@@ -447,7 +450,7 @@ Document *tuning_screen(const Tuning *tuning)
                       "best design. To see which failures each design can stand, use \"banyan compare\".");
     add_table(document, tuning);
     add_cases(document, tuning);
-    add_misses(document, tuning);
+    add_window_miss(document, tuning);
     add_endless(document, tuning);
     add_confirmation(document, tuning);
     add_budget(document, tuning);
@@ -499,7 +502,7 @@ static void add_setting(JsonBuilder *json, const Tuning *tuning, const Candidate
             json_add(json, "goal: %s", setting->goal->name);
             add_estimate(json, "value", &setting->value);
         }
-        if (has_share_in_time(setting))
+        if (setting->in_all_runs.is_of_share && setting->in_all_runs.judged.count && !setting->verdict.worst.lacks_end)
             add_estimate(json, "share_in_time", &setting->in_all_runs.judged);
         if (setting->cases.count)
             add_estimate(json, "cases", &setting->cases);

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "figure/view/view.h"
+#include "report/goal/condition.h"
 #include "report/stored/headline.h"
 #include "report/stored/settings.h"
 #include "scenario/ini.h"
@@ -91,30 +92,37 @@ static void add_deadline(const GuideBuilder *marking)
                                    .about = "Later copies are misses for the delivery ratio." });
 }
 
-/* Reads an [expect] that sets a bound on the metric for all variants and sweep points. */
+/* Reads an [expect] that judges the metric against a bound, for all variants and sweep points. */
 static bool read_goal(const GuideBuilder *marking, const Section *section, const char *metric, FrameGuide *guide)
 {
-    static const char *const bounds[][2] = {
-        { "ge", "at least " }, { "gt", "above " }, { "le", "at most " }, { "lt", "below " }
-    };
+    static const struct {
+        const char *name, *words;
+        ExpectOp op;
+    } bounds[] = { { "ge", "at least ", EXPECT_GE },
+                   { "gt", "above ", EXPECT_GT },
+                   { "le", "at most ", EXPECT_LE },
+                   { "lt", "below ", EXPECT_LT } };
     const char *of = written_value(section, "metric");
     const char *op = written_value(section, "op");
     const char *text = written_value(section, "value");
 
     double value;
     Unit unit;
-    if (g_strcmp0(of, metric) != 0 || !text || !look_value(text, &value, &unit) || written_value(section, "of") ||
+    if (!of || !text || !look_value(text, &value, &unit) || written_value(section, "of") ||
         written_value(section, "where") || written_value(section, "against"))
         return false;
 
     const PlotAxis *axis = marking->axis;
     bool plain = unit == UNIT_NONE || unit == UNIT_SHARE;
     for (size_t i = 0; i < G_N_ELEMENTS(bounds); i++) {
-        if (g_strcmp0(op, bounds[i][0]) != 0)
+        Expect goal = { .metric = (char *)of, .op = bounds[i].op };
+        if (g_strcmp0(written_value(section, "period"), "whole-stream") == 0)
+            goal.period = PERIOD_WHOLE_STREAM;
+        if (g_strcmp0(op, bounds[i].name) != 0 || g_strcmp0(goal_judged_metric(&goal, marking->samples), metric) != 0)
             continue;
 
         g_autofree char *number = unit == UNIT_NONE ? measure_value(metric, value) : g_strdup(text);
-        g_autofree char *bound = g_strconcat(bounds[i][1], number, NULL);
+        g_autofree char *bound = g_strconcat(bounds[i].words, number, NULL);
         *guide = (FrameGuide){ .at = plain ? value * axis->scale.factor : axis_value(axis, value, unit),
                                .word = "goal",
                                .text = text_of("goal", bound) };

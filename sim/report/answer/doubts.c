@@ -116,7 +116,8 @@ static void state(Doubts *doubts, Document *document, const char *remedy)
     if (text->len)
         document_line(document, "Not proven: %s.%s%s%s", text->str, remedy,
                       doubts->has_bound ? " A value with > needs a longer run." : "",
-                      doubts->lacks_windows ? " The runs lack the worst window; repeat them with run --update." : "");
+                      doubts->lacks_windows ? " The runs are from an earlier release; repeat them with run --update."
+                                            : "");
     g_array_unref(doubts->list);
     g_free(doubts);
 }

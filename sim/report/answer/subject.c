@@ -59,7 +59,8 @@ GArray *subject_metrics(const Samples *samples, const Goals *goals)
         return found;
 
     for (guint i = 0; goals && i < goals->shown->len; i++)
-        (void)look_up_stored(samples, goal_shown(goals, i)->expect->metric, found);
+        if (goal_shown(goals, i)->is_criterion)
+            (void)look_up_stored(samples, goal_shown(goals, i)->expect->metric, found);
     if (!found->len)
         add_plotted(samples, found);
     return found;

@@ -10,6 +10,7 @@
 #include "report/judge/flaw.h"
 #include "report/judge/survivor_bias.h"
 #include "report/stored/absence.h"
+#include "report/stored/curve.h"
 #include "report/stored/estimator.h"
 #include "report/stored/headline.h"
 #include "report/stored/planned.h"
@@ -103,6 +104,14 @@ static bool is_met(const Expect *expect, const Estimate *observed)
     return expectation_holds(expect, observed->low) && expectation_holds(expect, observed->high);
 }
 
+static void judge_share(const Expect *goal, const Samples *samples, GoalCondition *condition)
+{
+    g_autoptr(GArray) shares = condition_runs(goal, samples, condition);
+    Exposure exposure = condition_exposure(samples, condition);
+    condition->judged =
+        runs_estimate(condition->goal.metric, shares, condition->goal.pooled, &exposure, samples->confidence);
+}
+
 static GoalCondition condition_of_metric(const Expect *expect, const Samples *samples, RowId row)
 {
     Estimate observed = observed_in(expect, samples, row);
@@ -112,12 +121,8 @@ static GoalCondition condition_of_metric(const Expect *expect, const Samples *sa
 
     if (goal_counts_misses(expect, samples)) {
         condition.is_of_share = true;
-        condition.times = expect->metric;
         condition.goal = goal_as_share(expect);
-        g_autoptr(GArray) shares = condition_runs(expect, samples, &condition);
-        Exposure exposure = condition_exposure(samples, &condition);
-        condition.judged =
-            runs_estimate(condition.goal.metric, shares, condition.goal.pooled, &exposure, samples->confidence);
+        judge_share(expect, samples, &condition);
     }
 
     condition.lacks_end = unended_occurs(expectation_unended(expect, samples, row));
@@ -156,8 +161,13 @@ const char *expectation_share(const Expect *goal, const Samples *samples, RowId 
     if (!share || row_has_goal(goal->plan, samples, row, share))
         return NULL;
 
-    const char *in_window = metric_text(measure_find(share), METRIC_IN_WINDOWS);
-    return in_window && row_has_goal(goal->plan, samples, row, measure_of_same_part(in_window, share)) ? NULL : share;
+    /* A goal on the ratio within a deadline, or on that of the worst window, limits this share too. */
+    const char *in_time = measure_of_same_part(metric_cases(measure_find(goal->metric))->share, share);
+    const char *ratio = g_str_equal(ratio_with_late(samples, in_time), share) ? in_time : share;
+    const char *in_window = metric_text(measure_find(ratio), METRIC_IN_WINDOWS);
+    bool is_limited = row_has_goal(goal->plan, samples, row, ratio) ||
+                      (in_window && row_has_goal(goal->plan, samples, row, measure_of_same_part(in_window, ratio)));
+    return is_limited ? NULL : share;
 }
 
 bool goal_omits_publications(const Expect *goal, const Samples *samples, RowId row)
@@ -191,19 +201,17 @@ static void add_cases(GoalConditions *all, const Expect *goal, const Samples *sa
 
 /* ---- windows ---- */
 
-/* Returns the names of the metrics that stand for the goal's in the windows; NULL if it has none. */
-static const char *window_metrics(const Expect *goal)
+/* Returns the metric that stands for the goal's in the windows; NULL if it has none. */
+static const char *window_metric(const Expect *goal)
 {
-    const MetricName *declared = measure_find(goal->metric);
-    bool is_within = !isnan(time_metric_limit(goal->metric)) && is_delivery_ratio(goal->metric);
-    if (!goal_is_limit(goal))
-        return NULL;
-    return metric_text(is_within ? measure_find("latency_p99_ms") : declared, METRIC_IN_WINDOWS);
+    const char *metric = metric_text(measure_find(goal->metric), METRIC_IN_WINDOWS);
+    bool is_needed = metric && goal_is_limit(goal) && goal->period == PERIOD_EVERY_WINDOW;
+    return is_needed ? g_intern_string(measure_of_same_part(metric, goal->metric)) : NULL;
 }
 
 bool goal_has_windows(const Expect *goal)
 {
-    return window_metrics(goal) != NULL;
+    return window_metric(goal) != NULL;
 }
 
 /* A class of the network has none. */
@@ -213,67 +221,107 @@ bool goal_uses_windows(const Expect *goal, const Samples *samples, RowId row)
     return goal_has_windows(goal) && headline_row_has_event(samples, row) && samples_sums(samples, row, ratio).count;
 }
 
-bool goal_lacks_windows(const Expect *goal, const Samples *samples, RowId row)
+/* True for within(), and for a percentile. */
+static bool needs_curve(const Expect *goal)
 {
-    const Plan *plan = goal->plan;
+    return !isnan(time_metric_limit(goal->metric)) || goal_limits_percentile(goal);
+}
+
+/* False if only the curve has the value of the goal's metric in the windows. */
+static bool has_window_metric(const Expect *goal)
+{
+    double level = percentile_level(measure_find(goal->metric));
+    return !needs_curve(goal) || level == percentile_level(measure_find(HEADLINE_LATENCY));
+}
+
+static bool plan_has_event(const Plan *plan, const Samples *samples, RowId row)
+{
     uint32_t variant, point;
-    return results_lack(samples, SINCE_WORST_WINDOW) && goal_has_windows(goal) && plan &&
-           plan_locate_row(plan, samples, row, &variant, &point) &&
+    return plan && plan_locate_row(plan, samples, row, &variant, &point) &&
            plan->scenarios[variant * plan->point_count + point]->has_event;
 }
 
-/* A percentile at any level, or within(), from the histogram of the window that has this percentile. */
-static GoalCondition condition_of_times(const Expect *goal, const Samples *samples, RowId row, const char *percentile)
+bool goal_lacks_windows(const Expect *goal, const Samples *samples, RowId row)
 {
-    double level = percentile_level(measure_find(goal->metric));
-    Estimate time = samples_named(samples, row, percentile);
-    GoalCondition condition = { .row = row, .metric = percentile, .times = percentile, .is_of_share = !isnan(level) };
+    if (!results_lack(samples, SINCE_CURVE))
+        return false;
+    if (goal_limits_window(goal) || goal_lacks_departures(goal, samples, row))
+        return true;
+    if (!goal_has_windows(goal))
+        return false;
 
-    condition.goal = goal_as_share(goal);
-    condition.goal.metric = (char *)times_ratio(percentile);
-    g_autoptr(GArray) shares = condition_runs(goal, samples, &condition);
-    Exposure exposure = condition_exposure(samples, &condition);
-    condition.judged =
-        runs_estimate(condition.goal.metric, shares, condition.goal.pooled, &exposure, samples->confidence);
+    if (!headline_row_has_event(samples, row))
+        return plan_has_event(goal->plan, samples, row);
+    return needs_curve(goal) || samples_find(samples->metrics, window_metric(goal)) < 0;
+}
+
+const char *goal_judged_metric(const Expect *goal, const Samples *samples)
+{
+    guint with_windows = 0;
+    FOR_ROWS (row, samples)
+        with_windows += goal_has_windows(goal) && headline_row_has_event(samples, row);
+
+    if (!with_windows)
+        return goal->metric;
+    return with_windows == row_count(samples) && has_window_metric(goal) ? window_metric(goal) : NULL;
+}
+
+/* Returns NULL if the row has no curve for the goal. */
+static const RowTimes *curve_for(const Expect *goal, const Samples *samples, RowId row)
+{
+    return needs_curve(goal) ? curve_of_row(samples, row, goal->metric, goal_limits_percentile(goal)) : NULL;
+}
+
+/* The share of a row is the mean of its runs, as for delivery_ratio_worst. */
+static GoalCondition condition_of_curve(const Expect *goal, const Samples *samples, RowId row)
+{
+    GoalCondition condition = { .row = row, .metric = goal->metric, .goal = goal_as_share(goal), .is_of_curve = true };
+    condition.is_of_share = goal_limits_percentile(goal);
+    condition.goal.metric = (char *)g_intern_string(measure_of_same_part(HEADLINE_WORST, goal->metric));
+    condition.goal.pooled = goal->pooled;
+    judge_share(goal, samples, &condition);
     condition.holds = expectation_holds(&condition.goal, condition.judged.value);
 
-    if (time.count && !isnan(level) && level != percentile_level(measure_find(percentile))) {
-        time.value = time.low = time.high = pooled_times_quantile(times_of_row(samples, row, percentile)->pool, level);
-        time.variance = NAN;
-    }
-    condition.observed = condition.is_of_share ? time : condition.judged;
+    condition.observed = condition.judged;
     if (!condition.is_of_share)
-        condition.metric = goal->metric;
+        return condition;
+
+    const char *tail = g_intern_string(measure_of_same_part(HEADLINE_LATENCY, goal->metric));
+    if (has_window_metric(goal) && samples_named(samples, row, tail).count) {
+        condition.metric = tail;
+        condition.observed = samples_named(samples, row, tail);
+        return condition;
+    }
+
+    double time = curve_time_to(curve_for(goal, samples, row), condition.goal.value);
+    condition.observed = (Estimate){ .count = condition.judged.count,
+                                     .value = time,
+                                     .low = time,
+                                     .high = time,
+                                     .least = time,
+                                     .most = time,
+                                     .variance = NAN };
     return condition;
 }
 
-static GoalCondition condition_of_window(const Expect *goal, const Samples *samples, RowId row, const char *metric)
+static void add_window(GoalConditions *all, const Expect *goal, const Samples *samples, bool checks_cases)
 {
-    if (metric_text(measure_find(metric), METRIC_HISTOGRAM) && times_are_stored(samples, metric))
-        return condition_of_times(goal, samples, row, metric);
-
+    RowId row = all->list[0].row;
     Expect in_window = *goal;
-    in_window.metric = (char *)metric;
-    return condition_of_metric(&in_window, samples, row);
-}
+    in_window.metric = (char *)window_metric(goal);
+    bool has_curve = curve_for(goal, samples, row) != NULL;
+    if (!has_curve && !has_window_metric(goal))
+        return;
 
-static void add_windows(GoalConditions *all, const Expect *goal, const Samples *samples, bool checks_cases)
-{
-    const GoalCondition whole = all->list[0];
-    g_auto(GStrv) names = g_strsplit(window_metrics(goal), ",", -1);
-    for (char **name = names; *name; name++) {
-        const char *metric = g_intern_string(measure_of_same_part(*name, goal->metric));
-        GoalCondition condition = condition_of_window(goal, samples, whole.row, metric);
-        condition.is_of_window = true;
+    GoalCondition condition =
+        has_curve ? condition_of_curve(goal, samples, row) : condition_of_metric(&in_window, samples, row);
+    condition.is_of_window = true;
+    if (!condition.judged.count)
+        return;
 
-        /* A window in which nothing arrives has no time.  Its misses still count. */
-        if (!condition.observed.count)
-            condition.observed = whole.observed;
-        if (condition.judged.count)
-            condition_add(all, condition);
-        if (checks_cases)
-            add_cases(all, goal, samples, condition);
-    }
+    condition_add(all, condition);
+    if (checks_cases)
+        add_cases(all, goal, samples, condition);
 }
 
 /* ---- all conditions ---- */
@@ -286,8 +334,10 @@ static bool lacks_receivers(const Expect *goal, const Samples *samples, RowId ro
 
 GoalConditions goal_conditions(const Expect *goal, const Samples *samples, RowId row)
 {
-    GoalConditions all = { .list[0] = condition_of_metric(goal, samples, row), .count = 1 };
-    if (!(goal_is_limit(goal) || goal_is_exact(goal)) || !all.list[0].judged.count)
+    bool is_of_curve = goal_limits_window(goal) && curve_for(goal, samples, row);
+    GoalConditions all = { .list[0] = (is_of_curve ? condition_of_curve : condition_of_metric)(goal, samples, row),
+                           .count = 1 };
+    if (!(goal_is_limit(goal) || goal_is_exact(goal)))
         return all;
 
     if (lacks_receivers(goal, samples, row)) {
@@ -298,12 +348,15 @@ GoalConditions goal_conditions(const Expect *goal, const Samples *samples, RowId
         return all;
     }
 
+    if (!all.list[0].judged.count || is_of_curve)
+        return all;
+
     bool checks_cases =
         goal_is_limit(goal) && measure_better(goal->metric) == BETTER_LOWER && expectation_share(goal, samples, row);
     if (checks_cases)
         add_cases(&all, goal, samples, all.list[0]);
     if (goal_uses_windows(goal, samples, row))
-        add_windows(&all, goal, samples, checks_cases);
+        add_window(&all, goal, samples, checks_cases);
     return all;
 }
 
@@ -346,22 +399,31 @@ GoalCondition expectation_in_row(const Expect *expect, const Samples *samples, R
     return *conditions_worst(expect, &all);
 }
 
+bool condition_needs_share(const Expect *goal, const GoalCondition *condition)
+{
+    double value = condition->observed.value;
+    bool has_share = (condition->is_of_share || condition->is_of_cases) && !isnan(value) && !condition->lacks_end;
+    return has_share && (isinf(value) || expectation_holds(goal, value) != condition->holds);
+}
+
 /* ---- the runs of a condition ---- */
 
 GArray *condition_runs(const Expect *goal, const Samples *samples, const GoalCondition *condition)
 {
-    if (!condition->times)
-        return samples_runs(samples, condition->row, condition->goal.metric);
+    if (condition->is_of_curve) {
+        double limit = condition->is_of_share ? goal_time_limit(goal) : time_metric_limit(goal->metric);
+        return times_within(curve_for(goal, samples, condition->row), limit);
+    }
     if (condition->is_of_share)
-        return goal_shares(goal, condition->times, samples, condition->row);
-    return times_within(times_of_row(samples, condition->row, condition->times), time_metric_limit(goal->metric));
+        return goal_shares(goal, samples, condition->row);
+    return samples_runs(samples, condition->row, condition->goal.metric);
 }
 
 Exposure condition_exposure(const Samples *samples, const GoalCondition *condition)
 {
     RowId row = condition->row;
     Exposure exposure = samples_exposure(samples, row, condition->goal.metric);
-    if (condition->times) {
+    if (condition->is_of_share || condition->is_of_curve) {
         /* A ratio can be exact although the times are random. */
         exposure.is_deterministic &= row_is_deterministic(samples, row);
         exposure.shows_recovery = validity_shows_recovery(samples, row);

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The conditions that a row must meet for one goal.
  *
- * Every goal holds for the whole stream.  In a row with an event, a limit on the good side must also hold in the worst
- * windows (metric/window.c); otherwise calm time would meet it.  And a limit on a mean or maximum needs enough of its
+ * Every goal holds for the whole stream.  In a row with an event, a limit on the good side must also hold in every
+ * window (metric/window.c), unless `period` says otherwise; else calm time would meet it.  And a limit on a mean or maximum needs enough of its
  * cases, unless another goal limits their share; otherwise the loss of the slow deliveries would meet it. */
 #pragma once
 #include "report/goal/limit.h"
@@ -12,21 +12,21 @@
 typedef struct {
     RowId row;
     const char *metric; /* of `observed`: that of the goal, or its counterpart in a window */
-    Estimate observed;
+    Estimate observed;  /* infinite for a percentile that some window never reaches */
     bool holds;
     bool is_of_window;
     bool lacks_end;       /* it fails whatever its value, because the period that it limits has not ended */
     bool lacks_receivers; /* it has no value, because the failures leave no receiver */
 
     /* What decides: the goal and `observed`, or else one of two shares. */
-    bool is_of_share;  /* the share in time (time_goal.h) */
-    bool is_of_cases;  /* the share of the cases that `observed` covers */
-    const char *times; /* the percentile whose histogram gives `judged`, or NULL */
+    bool is_of_share; /* the share in time (time_goal.h) */
+    bool is_of_cases; /* the share of the cases that `observed` covers */
+    bool is_of_curve; /* `judged` comes from the curve (report/stored/curve.h) */
     Expect goal;
     Estimate judged;
 } GoalCondition;
 
-enum { MOST_CONDITIONS = 6 };
+enum { MOST_CONDITIONS = 4 };
 
 typedef struct {
     GoalCondition list[MOST_CONDITIONS]; /* the first is that on the whole stream */
@@ -41,6 +41,9 @@ const GoalCondition *conditions_worst(const Expect *goal, const GoalConditions *
 /* Both steps together. */
 GoalCondition expectation_in_row(const Expect *expect, const Samples *samples, RowId row);
 
+/* True if `observed` would contradict the verdict, or is infinite, so that a text must quote the share in `judged`. */
+bool condition_needs_share(const Expect *goal, const GoalCondition *condition);
+
 /* Returns the values (Sample) behind GoalCondition.judged.  Free the array. */
 GArray *condition_runs(const Expect *goal, const Samples *samples, const GoalCondition *condition);
 Exposure condition_exposure(const Samples *samples, const GoalCondition *condition);
@@ -53,8 +56,11 @@ bool goal_has_windows(const Expect *goal);
 /* True if it must in this row. */
 bool goal_uses_windows(const Expect *goal, const Samples *samples, RowId row);
 
-/* True if it would have to, but the runs are from a release without windows. */
+/* True if the verdict needs windows or departures that the release of the runs did not store. */
 bool goal_lacks_windows(const Expect *goal, const Samples *samples, RowId row);
+
+/* Returns the metric whose values the goal judges in all rows of the results; NULL if there is none. */
+const char *goal_judged_metric(const Expect *goal, const Samples *samples);
 
 /* ---- cases ---- */
 

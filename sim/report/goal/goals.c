@@ -24,12 +24,41 @@ bool goals_form_table(const Samples *samples)
 
 /* ---- the table ---- */
 
-static bool is_shown(const Expect *expect, const Samples *samples)
+static bool is_for_all(const Expect *expect, bool is_table)
+{
+    return !expect->of && !expect->against && (is_table || !expect->where);
+}
+
+/* The lines have no words for a range. */
+static bool is_criterion(const Expect *expect, bool is_table)
+{
+    return is_for_all(expect, is_table) && goal_is_limit(expect) && (is_table || expect->op != EXPECT_WITHIN);
+}
+
+static void choose_shown(Goals *goals)
 {
     /* A search has left rows without runs, and has its own verdicts. */
-    if (expect->of || (expect->where && !goals_form_table(samples)) || inventory_is_of_search(samples->db))
-        return false;
-    return goal_is_limit(expect) && expect->op != EXPECT_WITHIN;
+    if (inventory_is_of_search(goals->samples->db))
+        return;
+
+    bool is_table = goals_form_table(goals->samples);
+    guint ranges = 0, claims = 0;
+    for (guint i = 0; i < goals->all->len; i++) {
+        Goal *goal = goals->all->pdata[i];
+        bool is_range = goal->expect->op == EXPECT_WITHIN && is_for_all(goal->expect, is_table);
+        ranges += is_range;
+        claims += !is_range && !goal->expect->against;
+        goal->is_criterion = is_criterion(goal->expect, is_table);
+        goals->has_criteria |= goal->is_criterion;
+    }
+
+    goals->form_table = is_table && (goals->has_criteria || (ranges && !claims));
+    for (guint i = 0; i < goals->all->len; i++) {
+        Goal *goal = goals->all->pdata[i];
+        goal->is_shown = goals->form_table ? !goal->expect->against : goal->is_criterion;
+        if (goal->is_shown)
+            g_ptr_array_add(goals->shown, goal);
+    }
 }
 
 /* A row of the plan without results misses every goal. */
@@ -75,7 +104,7 @@ static void weigh_doubts(Goal *goal, Samples *samples)
 static Goal *goal_new(const Expect *expect, const Plan *plan, Samples *samples)
 {
     Goal *goal = g_new(Goal, 1);
-    *goal = (Goal){ expect, g_new0(Verdict *, row_count(samples)), .is_shown = is_shown(expect, samples) };
+    *goal = (Goal){ expect, .rows = g_new0(Verdict *, row_count(samples)) };
     FOR_ROWS (row, samples) {
         if (!expectation_covers(expect, plan, samples, row))
             continue;
@@ -93,13 +122,10 @@ Goals *goals_judge(const Plan *plan, Samples *samples)
 {
     expectation_look_up(plan, samples);
     Goals *goals = g_new(Goals, 1);
-    *goals = (Goals){ plan, samples, g_ptr_array_new(), g_ptr_array_new(), row_count(samples) };
-    for (guint i = 0; i < plan->expects->len; i++) {
-        Goal *goal = goal_new(plan->expects->pdata[i], plan, samples);
-        g_ptr_array_add(goals->all, goal);
-        if (goal->is_shown)
-            g_ptr_array_add(goals->shown, goal);
-    }
+    *goals = (Goals){ plan, samples, g_ptr_array_new(), g_ptr_array_new(), .row_count = row_count(samples) };
+    for (guint i = 0; i < plan->expects->len; i++)
+        g_ptr_array_add(goals->all, goal_new(plan->expects->pdata[i], plan, samples));
+    choose_shown(goals);
     return goals;
 }
 
@@ -118,7 +144,7 @@ void goals_free(Goals *goals)
     g_free(goals);
 }
 
-/* ---- one row, and all shown goals ---- */
+/* ---- one row ---- */
 
 static GoalRow row_of_verdict(const Verdict *verdict, guint index, const Samples *samples)
 {
@@ -156,8 +182,9 @@ static GoalRow combine(GoalRow first, GoalRow second)
 GoalRow goals_of_row(const Goals *goals, RowId row)
 {
     GoalRow all = { OUTCOME_MET, .is_proven = true };
-    for (guint i = 0; i < goals->shown->len; i++) {
-        const Verdict *verdict = goal_verdict(goals, goals->shown->pdata[i], row);
+    const GPtrArray *covered = goals->form_table ? goals->all : goals->shown;
+    for (guint i = 0; i < covered->len; i++) {
+        const Verdict *verdict = goal_verdict(goals, covered->pdata[i], row);
         if (verdict)
             all = combine(all, row_of_verdict(verdict, i, goals->samples));
     }
@@ -171,11 +198,14 @@ bool goals_are_met(const Goals *goals, RowId row)
 
 /* ---- one variant, and all its cases ---- */
 
-/* No value is the worst. */
-static bool is_worse(const Expect *goal, double value, double than)
+/* No value is the worst.  A share says by how much a goal is missed. */
+static bool is_worse(const Expect *goal, const GoalCondition *one, const GoalCondition *other)
 {
+    double value = one->observed.value, than = other->observed.value;
     if (isnan(value) || isnan(than))
         return !isnan(than);
+    if (!one->holds && one->is_of_share && other->is_of_share)
+        return one->judged.value < other->judged.value;
     return measure_better(goal->metric) == BETTER_HIGHER ? value < than : value > than;
 }
 
@@ -183,7 +213,7 @@ static void cell_add(GoalCell *cell, const Expect *goal, const GoalCondition *co
 {
     bool is_first = is_miss(own) ? !cell->missed_cases : !cell->cases;
     bool competes = is_miss(own) || !cell->missed_cases;
-    if (is_first || (competes && is_worse(goal, condition->observed.value, cell->worst.observed.value)))
+    if (is_first || (competes && is_worse(goal, condition, &cell->worst)))
         cell->worst = *condition;
 
     if (!cell->cases++)
@@ -198,9 +228,13 @@ static void cell_add(GoalCell *cell, const Expect *goal, const GoalCondition *co
 
 GoalCell goal_cell(const Goals *goals, const Goal *goal, guint variant)
 {
+    const Expect *expect = goal->expect;
+    const char *name = samples_variant(goals->samples, variant);
+    bool is_covered = (!expect->of || g_str_equal(expect->of, name)) && g_strcmp0(expect->against, name) != 0;
+
     /* A cell keeps this if the results lack its case. */
-    GoalCell cell = { GOAL_MISSED,
-                      .worst = { .row = { variant, 0 }, .metric = goal->expect->metric, .observed.value = NAN } };
+    GoalCell cell = { is_covered ? GOAL_MISSED : GOAL_MET, .is_covered = is_covered,
+                      .worst = { .row = { variant, 0 }, .metric = expect->metric, .observed.value = NAN } };
     for (guint point = 0; point < goals->samples->points->len; point++) {
         const Verdict *verdict = goal_verdict(goals, goal, (RowId){ variant, point });
         if (!verdict)
@@ -215,8 +249,8 @@ GoalCell goal_cell(const Goals *goals, const Goal *goal, guint variant)
 GoalVerdict goals_of_variant(const Goals *goals, guint variant)
 {
     GoalVerdict worst = GOAL_MET;
-    for (guint i = 0; i < goals->shown->len; i++) {
-        GoalCell cell = goal_cell(goals, goals->shown->pdata[i], variant);
+    for (guint i = 0; i < goals->all->len; i++) {
+        GoalCell cell = goal_cell(goals, goals->all->pdata[i], variant);
         worst = MAX(worst, cell.verdict);
     }
     return worst;

@@ -9,6 +9,9 @@ typedef struct {
     Verdict **rows; /* by row_index(); NULL for a row that it does not cover */
     bool is_shown;  /* it is in Goals.shown */
 
+    /* It is shown, and sets a limit on the better side of its metric for all variants.  The answer is about these. */
+    bool is_criterion;
+
     /* The verdict on all rows. */
     bool holds;
     const Verdict *doubtful; /* if it holds: the row with the gravest doubt; NULL if it is proven */
@@ -23,9 +26,11 @@ typedef struct Goals {
     const Samples *samples;
     GPtrArray *all; /* Goal *, in the order of the file */
 
-    /* Those that the table of goals, or the lines on a sweep, show row by row.  They set a limit on the better side of
-     * their metric, for all variants; in a sweep, also for all points.  The others are claims about some rows. */
+    /* Those that are shown row by row.  The table of goals has all but those with `against`; the lines on a sweep have
+     * the criteria.  The table needs a criterion, or only ranges, because a list of checks would fill several screens. */
     GPtrArray *shown;
+    bool has_criteria; /* among them */
+    bool form_table;   /* the table shows them, and not the lines */
     guint row_count;
 } Goals;
 
@@ -59,7 +64,7 @@ static inline bool goals_are_shown(const Goals *goals)
 /* True unless values are swept.  Cases are no sweep. */
 bool goals_form_table(const Samples *samples);
 
-/* ---- one row, and all shown goals ---- */
+/* ---- one row, and all goals that the table or the lines cover ---- */
 
 /* A row has the worst outcome of its goals, which is the last. */
 typedef enum {
@@ -73,7 +78,8 @@ typedef enum {
 typedef struct {
     GoalOutcome outcome;
     bool is_proven;
-    guint goal;          /* index in Goals.shown of that with this outcome; 0 for OUTCOME_MET and OUTCOME_MET_SO_FAR */
+    guint
+        goal; /* for the lines: index in Goals.shown of that with this outcome; 0 for OUTCOME_MET and OUTCOME_MET_SO_FAR */
     bool rests_on_bound; /* as in Verdict, for some goal */
     bool lacks_windows;  /* some goal has DOUBT_NO_WINDOWS */
 } GoalRow;
@@ -92,11 +98,12 @@ extern const char *const goal_verdict_names[];
 typedef struct {
     GoalVerdict verdict;
     GoalCondition worst; /* has the worst value of the cases that miss the goal, or else of all that it covers */
+    bool is_covered;     /* false if `of` or `against` leaves the variant out; then it counts as met */
     guint cases, missed_cases;
     bool is_miss_proven;
 } GoalCell;
 
 GoalCell goal_cell(const Goals *goals, const Goal *goal, guint variant);
 
-/* The verdict on all goals together. */
+/* The verdict on all goals together, also on those with `against`. */
 GoalVerdict goals_of_variant(const Goals *goals, guint variant);

@@ -132,23 +132,50 @@ bool expectation_has_mean_cost(const Expect *expect, const Samples *samples)
 
 /* ---- rows and metrics ---- */
 
-/* True if the point meets all conditions "key=value" in `where`.  The plan writes each value exactly as in [sweep]. */
+/* True if the point has one of the values that `where` lists for each of its keys.  The plan writes each value exactly as
+ * in [sweep]. */
 static bool point_matches(const Plan *plan, const Point *point, char **where)
 {
-    for (; where && *where; where++) {
-        g_auto(GStrv) parts = g_strsplit(*where, "=", 2);
-        int axis = axis_index(plan->axes, parts[0]);
-        if (axis < 0 || strcmp(point->values[axis], parts[1]) != 0)
+    for (char **condition = where; condition && *condition; condition++) {
+        g_autofree char *key = g_strndup(*condition, strcspn(*condition, "="));
+        int axis = axis_index(plan->axes, key);
+        g_autofree char *own = axis < 0 ? NULL : g_strconcat(key, "=", point->values[axis], NULL);
+        if (!own || !g_strv_contains((const char *const *)where, own))
             return false;
     }
     return true;
+}
+
+static bool has_workload_of(const Scenario *scenario, const char *part)
+{
+    FOR_PARTS (workload, scenario->workloads) {
+        g_autofree char *own = g_strconcat("[workload.", workload->name, "]", NULL);
+        if (g_str_equal(own, part))
+            return true;
+    }
+    return false;
+}
+
+/* True if the goal is about a workload that only other cases of the variant have. */
+static bool lacks_workload(const Expect *expect, const Plan *plan, uint32_t variant, uint32_t point)
+{
+    const char *part = strstr(expect->metric, "[workload.");
+    Scenario *const *scenarios = plan->scenarios + variant * plan->point_count;
+    if (!part || has_workload_of(scenarios[point], part))
+        return false;
+
+    for (uint32_t other = 0; other < plan->point_count; other++)
+        if (has_workload_of(scenarios[other], part))
+            return true;
+    return false;
 }
 
 bool expectation_applies(const Expect *expect, const Plan *plan, uint32_t variant, uint32_t point)
 {
     const char *name = plan->variants[variant];
     return (!expect->of || strcmp(expect->of, name) == 0) && g_strcmp0(expect->against, name) != 0 &&
-           point_matches(plan, &plan->points[point], expect->where);
+           point_matches(plan, &plan->points[point], expect->where) &&
+           (expect->where || !lacks_workload(expect, plan, variant, point));
 }
 
 bool expectation_finds_row(const Expect *expect, const Plan *plan, const Samples *samples, uint32_t index, RowId *row)
@@ -159,11 +186,10 @@ bool expectation_finds_row(const Expect *expect, const Plan *plan, const Samples
 
 bool expectation_covers(const Expect *expect, const Plan *plan, const Samples *samples, RowId row)
 {
-    if (!expect->of && !expect->where && !expect->against)
-        return true;
-
     uint32_t variant, point;
-    return plan_locate_row(plan, samples, row, &variant, &point) && expectation_applies(expect, plan, variant, point);
+    if (plan_locate_row(plan, samples, row, &variant, &point))
+        return expectation_applies(expect, plan, variant, point);
+    return !expect->of && !expect->where && !expect->against;
 }
 
 bool expectation_find_metrics(const Expect *expect, const Samples *samples, GArray *found)

@@ -17,6 +17,7 @@
 #include "report/stored/lower_bound.h"
 #include "report/stored/row_facts.h"
 #include "report/stored/sweep.h"
+#include "scenario/failure_times.h"
 #include "scenario/own/own.h"
 #include "scenario/place.h"
 
@@ -33,20 +34,31 @@ const char *condition_scope(const Samples *samples, const GoalCondition *conditi
     return g_intern_string(words);
 }
 
+/* 98.97 % must not be printed as the 99 % that it misses. */
+static char *percent_text(const GoalCondition *condition)
+{
+    return digits_format("%.12g", 100 * expectation_rounded(&condition->goal, condition->judged.value, 3));
+}
+
 char *goal_share_text(const Expect *goal, const GoalCondition *condition)
 {
     if (!(condition->is_of_share || condition->is_of_cases) || isnan(condition->judged.value))
         return NULL;
 
-    /* 98.97 % must not be printed as the 99 % that it misses. */
-    g_autofree char *percent =
-        digits_format("%.12g", 100 * expectation_rounded(&condition->goal, condition->judged.value, 3));
+    g_autofree char *percent = percent_text(condition);
     if (condition->is_of_cases)
         return g_strdup_printf("%s %% %s", percent,
                                is_delivery_ratio(condition->goal.metric) ? "arrive" : "of the observations count");
 
     g_autofree char *limit = digits_format("%.12g", goal_most(goal));
     return g_strdup_printf("%s %% arrive %s %s ms", percent, goal->op == EXPECT_LT ? "in less than" : "within", limit);
+}
+
+char *condition_share_cell(const GoalCondition *condition)
+{
+    const char *of_cases = is_delivery_ratio(condition->goal.metric) ? "arrive" : "count";
+    g_autofree char *percent = percent_text(condition);
+    return g_strdup_printf("%s" NO_BREAK "%% %s", percent, condition->is_of_cases ? of_cases : "in time");
 }
 
 char *expectation_unended_text(const Expect *expect, const Samples *samples, const GoalCondition *condition)
@@ -64,6 +76,19 @@ char *expectation_unended_text(const Expect *expect, const Samples *samples, con
 }
 
 /* ---- missed goals ---- */
+
+char *verdict_window_text(const Verdict *verdict, const Samples *samples, const char *setting)
+{
+    const Expect *expect = verdict->expect;
+    const GoalCondition *whole = &verdict->whole;
+    g_autofree char *value = condition_needs_share(expect, whole)
+                                 ? goal_share_text(expect, whole)
+                                 : measure_value(expect->metric, whole->observed.value);
+    return g_strdup_printf(
+        "\"%s\" is missed only in the %s%s (whole stream: %s). To judge only the whole stream, write "
+        "period" NO_BREAK "=" NO_BREAK "whole-stream.",
+        expect->name, headline_window_words(samples), setting, value);
+}
 
 /* The expected value in a form for users: "< 0.9" or "0.2 to 0.4". */
 static char *expectation_text(const Expect *expect)
@@ -154,7 +179,7 @@ GError *goals_error(const Goals *goals, bool follows_table)
         if (goal->holds)
             continue;
         double value = goal->quoted.observed.value;
-        if (follows_table && goal->is_shown && goals_form_table(samples) && !isnan(value)) {
+        if (follows_table && goal->is_criterion && goals->form_table && !isnan(value)) {
             g_ptr_array_add(missed, goal->expect->name);
             continue;
         }
@@ -209,7 +234,7 @@ char *verdict_reason(const Verdict *verdict, bool names_runs_needed)
     const Estimate *observed = &verdict->deciding.judged;
     const Expect *goal = &verdict->deciding.goal;
     if (verdict->doubt == DOUBT_NO_WINDOWS)
-        return g_strdup("runs from before 2.2.0 lack the worst window; to repeat them, use `run --update`");
+        return g_strdup("runs of an earlier release lack what the goal needs; to repeat them, use `run --update`");
     if (verdict->doubt == DOUBT_BOUND)
         return g_strdup_printf("%s%s " ONLY_LOWER_BOUND, expect->metric, expect->against ? " of one variant" : "");
     if (verdict->doubt == DOUBT_PENDING)
@@ -321,6 +346,40 @@ static char *cases_note(const Goals *goals, const Goal *goal)
     return error_text(text->str);
 }
 
+/* ---- windows with few publications ---- */
+
+static double expected_by(const Samples *samples, RowId row, const char *ratio, const Expect *goal)
+{
+    return samples_sums(samples, row, measure_of_same_part(ratio, goal->metric)).denominator;
+}
+
+/* Returns the note on a workload or group that publishes rarely; NULL if there is none.  That on the whole stream needs no
+ * results (scenario/events.c). */
+static char *rate_note(const Goals *goals, const Goal *goal)
+{
+    const Samples *samples = goals->samples;
+    const Expect *expect = goal->expect;
+    FOR_ROWS (row, samples) {
+        if (!goal_verdict(goals, goal, row) || !goal_uses_windows(expect, samples, row))
+            continue;
+
+        double own = samples_value(samples, row, measure_of_same_part("publications", expect->metric));
+        double in_window = own * expected_by(samples, row, HEADLINE_WORST, expect) /
+                           expected_by(samples, row, "delivery_ratio", expect);
+        if (own == samples_value(samples, row, "publications") ||
+            !(round(in_window) < MIN(WINDOW_PUBLICATIONS, round(own))))
+            continue;
+
+        g_autofree char *place = plan_goal_place(goals->plan, expect);
+        g_autofree char *text = g_strdup_printf(
+            "%s has fewer than %d publications in a window, so single ones decide the %s; write period = whole-stream, or a "
+            "longer worst-window in [scenario]",
+            place, WINDOW_PUBLICATIONS, headline_window_words(samples));
+        return error_text(text);
+    }
+    return NULL;
+}
+
 /* ---- metrics without a value ---- */
 
 /* Returns the note for a section that names a metric which no run has, with the forms of it that the runs have. */
@@ -362,7 +421,7 @@ GPtrArray *goals_notes(const Goals *goals)
 {
     GPtrArray *notes = g_ptr_array_new_with_free_func(g_free);
     for (guint i = 0; i < goals->all->len; i++) {
-        char *note = cases_note(goals, goals->all->pdata[i]);
+        char *note = cases_note(goals, goals->all->pdata[i]) ?: rate_note(goals, goals->all->pdata[i]);
         if (note)
             g_ptr_array_add(notes, note);
     }

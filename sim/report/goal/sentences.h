@@ -13,9 +13,16 @@ const char *condition_scope(const Samples *samples, const GoalCondition *conditi
  * the condition has no such share. */
 char *goal_share_text(const Expect *goal, const GoalCondition *condition);
 
+/* The same for a cell, if condition_needs_share(): "90.4 % in time". */
+char *condition_share_cell(const GoalCondition *condition);
+
 /* Says why a condition fails although its value may meet the limit, such as "4 of 10 runs never recover".  Returns NULL if
  * that is not the reason. */
 char *expectation_unended_text(const Expect *expect, const Samples *samples, const GoalCondition *condition);
+
+/* For a verdict with `misses_only_window`: gives the value of the whole stream, and names the key `period`.  `setting` is
+ * empty, or begins with a space. */
+char *verdict_window_text(const Verdict *verdict, const Samples *samples, const char *setting);
 
 /* Returns the reason for a doubt, such as "18 runs support 97 %, not 99 %". */
 char *verdict_reason(const Verdict *verdict, bool names_runs_needed);

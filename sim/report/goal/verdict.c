@@ -208,6 +208,10 @@ Verdict goal_judge(const Expect *expect, const Samples *samples, RowId row)
 
     verdict.expect = expect;
     verdict.worst = *worst;
+    verdict.whole = all.list[0];
+    verdict.misses_only_window = !worst->holds;
+    for (const GoalCondition *one = all.list; one < all.list + all.count; one++)
+        verdict.misses_only_window &= one->holds || one->is_of_window;
     return verdict;
 }
 

@@ -20,16 +20,18 @@ typedef enum {
     DOUBT_EQUAL_PAIRS,
     DOUBT_PENDING,
     DOUBT_BOUND,
-    DOUBT_NO_WINDOWS, /* the runs are from a release that did not measure the worst window */
+    DOUBT_NO_WINDOWS, /* see goal_lacks_windows() */
 } Doubt;
 
 typedef struct {
     const Expect *expect;
-    GoalCondition worst;    /* the one to quote; the goal is met if it holds */
-    GoalCondition deciding; /* the same, unless the goal is met, and another has a graver doubt */
-    Doubt doubt;            /* DOUBT_NONE if the goal is missed */
-    bool is_proven;         /* the verdict, be it met or missed; a miss only for a limit on one side */
-    bool rests_on_bound;    /* a lower bound leaves the verdict open, so only a longer run can prove it */
+    GoalCondition worst;     /* the one to quote; the goal is met if it holds */
+    GoalCondition deciding;  /* the same, unless the goal is met, and another has a graver doubt */
+    GoalCondition whole;     /* that on the metric in the whole stream */
+    bool misses_only_window; /* the goal is missed, and would be met with period = whole-stream */
+    Doubt doubt;             /* DOUBT_NONE if the goal is missed */
+    bool is_proven;          /* the verdict, be it met or missed; a miss only for a limit on one side */
+    bool rests_on_bound;     /* a lower bound leaves the verdict open, so only a longer run can prove it */
     bool is_too_close; /* the variation between the runs causes the doubt, and not only an event that none has shown */
 
     /* The runs that a proof needs, if they are like the present ones, and at best.  0 if unknown; may be infinite. */

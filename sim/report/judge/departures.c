@@ -16,8 +16,8 @@ static bool applies_to(const char *share)
 {
     g_autofree char *base = measure_base(share);
     static const char *const ratios[] = {
-        WHOLE,           HEADLINE_WORST,        "delivery_ratio_slowest", HEADLINE_OF_FAILURE,
-        "arrival_ratio", "arrival_ratio_worst", "arrival_ratio_failure",  NULL
+        WHOLE, HEADLINE_WORST, HEADLINE_OF_FAILURE, "arrival_ratio", "arrival_ratio_worst", "arrival_ratio_failure",
+        NULL
     };
     return g_strv_contains(ratios, base) && measure_is_built_in(base) && measure_is_built_in(DEPARTED);
 }

@@ -95,7 +95,7 @@ static bool lead_comes_from_misses(const Samples *samples, const char *metric, R
     Finding fewer = finding_of_difference(samples, rows, ratio, cases);
     if (cases.difference.value > 0 || !finding_is_significant(&fewer))
         return false;
-    if (!times_are_stored(samples, metric))
+    if (!percentile_can_race(samples, metric, rows))
         return true;
 
     Paired in_time = percentile_race(samples, metric, rows, percentile_level(declared));

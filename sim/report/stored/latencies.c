@@ -4,44 +4,40 @@
 #include <math.h>
 
 #include "core/declared.h"
+#include "report/stored/curve.h"
 #include "report/stored/headline.h"
 #include "report/stored/vintage.h"
 #include "report/stored/work.h"
 
-#define LOSSIEST_LATENCY "latency_lossiest_p99_ms"
-
 /* Returns a percentile whose cases the ratio counts; NULL if there is none. */
 static const char *percentile_of(const char *ratio)
 {
-    if (g_str_equal(ratio, HEADLINE_WORST))
-        return HEADLINE_LATENCY;
     if (g_str_equal(ratio, WORK_COMPLETED))
         return "completion_p50_ms";
-    return g_str_equal(ratio, "delivery_ratio") ? "latency_p50_ms" : NULL;
+    return g_str_equal(ratio, "delivery_ratio") || g_str_equal(ratio, HEADLINE_WORST) ? "latency_p50_ms" : NULL;
 }
 
 static double time_to(const RowTimes *times, double share)
 {
+    if (times->totals)
+        return curve_time_to(times, share);
+
     double expected = sample_sums((const Sample *)(void *)times->cases->data, times->cases->len).denominator;
     double level = share * (expected / pooled_times_count(times->pool));
     return expected > 0 && level <= 1 + 1e-12 ? pooled_times_quantile(times->pool, level) : INFINITY;
 }
 
-/* Of the two worst windows, a row shows the one in which it takes longer to reach nearly all.  So neither its misses nor
- * its delays hide behind the other window. */
 static const RowTimes *times_of_ratio(const Samples *samples, const char *ratio, RowId row)
 {
-    const double nearly_all = 0.99;
-    const RowTimes *times = times_of_row(samples, row, percentile_of(ratio));
-    if (!g_str_equal(ratio, HEADLINE_WORST) || !headline_row_has_event(samples, row))
-        return times;
-
-    const RowTimes *lossiest = times_of_row(samples, row, LOSSIEST_LATENCY);
-    return lossiest->pool && time_to(lossiest, nearly_all) >= time_to(times, nearly_all) ? lossiest : times;
+    if (g_str_equal(ratio, HEADLINE_WORST))
+        return curve_of_row(samples, row, ratio, false);
+    return times_of_row(samples, row, percentile_of(ratio));
 }
 
 bool latencies_are_stored(const Samples *samples, const char *ratio)
 {
+    if (g_str_equal(ratio, HEADLINE_WORST) && results_lack(samples, SINCE_CURVE))
+        return false;
     return percentile_of(ratio) && samples_find(samples->metrics, ratio) >= 0 && measure_is_built_in(ratio) &&
            times_are_stored(samples, percentile_of(ratio));
 }
@@ -77,7 +73,12 @@ double latencies_time_to(const Samples *samples, const char *ratio, RowId row, d
 
 SimTime latencies_quantile(const Samples *samples, const char *ratio, RowId row, double share)
 {
-    double time = pooled_times_quantile(times_of_ratio(samples, ratio, row)->pool, share);
+    const RowTimes *times = times_of_ratio(samples, ratio, row);
+    if (times->totals && !(curve_end(times) > 0))
+        return SIM_NEVER;
+
+    double time =
+        times->totals ? curve_time_to(times, share * curve_end(times)) : pooled_times_quantile(times->pool, share);
     return isnan(time) ? SIM_NEVER : llround(time * SIM_MS);
 }
 
@@ -89,14 +90,7 @@ static GArray *tested_shares(const RowTimes *times, const RowTimes *rival, doubl
 {
     if (pooled_times_are_equal(times->pool) && pooled_times_are_equal(rival->pool))
         return times_within(times, limit);
-
-    GArray *shares = g_array_copy(times->cases);
-    for (guint i = 0; isfinite(limit) && i < shares->len; i++) {
-        Sample *run = &g_array_index(shares, Sample, i);
-        run->numerator = fmin(run->numerator, run_times_up_to_bucket(times->runs->pdata[i], limit));
-        run->value = run->numerator / run->denominator;
-    }
-    return shares;
+    return isfinite(limit) ? times_up_to_bucket(times, limit) : g_array_copy(times->cases);
 }
 
 Paired latencies_difference(const Samples *samples, const char *ratio, RowPair rows, SimTime limit)
@@ -117,10 +111,23 @@ static Paired times_race(const Samples *samples, const char *ratio, RowPair rows
     return row_pair_subtract(samples, rows, ratio, runs, partners, false);
 }
 
+/* The histogram of the slowest window does not say how many deliveries that window expects. */
+static const RowTimes *times_to_race(const Samples *samples, RowId row, const char *percentile)
+{
+    bool is_of_window = measure_find(percentile) == measure_find(HEADLINE_LATENCY);
+    return is_of_window ? curve_of_row(samples, row, percentile, false) : times_of_row(samples, row, percentile);
+}
+
+bool percentile_can_race(const Samples *samples, const char *percentile, RowPair rows)
+{
+    return times_are_stored(samples, percentile) && times_to_race(samples, rows.other, percentile) &&
+           times_to_race(samples, rows.base, percentile);
+}
+
 Paired percentile_race(const Samples *samples, const char *percentile, RowPair rows, double share)
 {
     return times_race(samples, metric_cases(measure_find(percentile))->share, rows,
-                      times_of_row(samples, rows.other, percentile), times_of_row(samples, rows.base, percentile),
+                      times_to_race(samples, rows.other, percentile), times_to_race(samples, rows.base, percentile),
                       share);
 }
 

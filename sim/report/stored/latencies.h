@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The share of the expected deliveries that arrive within a time, from the stored histogram of each run.
  *
- * `ratio` selects the deliveries: it is "delivery_ratio" or HEADLINE_WORST, or WORK_COMPLETED for calls and messages. */
+ * `ratio` selects the deliveries: it is "delivery_ratio" or HEADLINE_WORST, or WORK_COMPLETED for calls and messages.
+ * With HEADLINE_WORST, the shares are those of the curve (curve.h). */
 #pragma once
 #include "core/units.h"
 #include "report/stored/times.h"
@@ -31,7 +32,8 @@ Paired latencies_race(const Samples *samples, const char *ratio, RowPair rows, d
 /* The quantile of the deliveries of all runs together; SIM_NEVER if there are none. */
 SimTime latencies_quantile(const Samples *samples, const char *ratio, RowId row, double share);
 
-/* Like latencies_race(), for the cases of a percentile whose times are stored. */
+/* Like latencies_race(), for the cases of a percentile, if the first function allows it. */
+bool percentile_can_race(const Samples *samples, const char *percentile, RowPair rows);
 Paired percentile_race(const Samples *samples, const char *percentile, RowPair rows, double share);
 
 /* The share of the publications missed while down that restarted members receive, and the time that 99 % need. */

@@ -111,13 +111,26 @@ static Histograms *histograms_of(const Samples *samples)
     return ((Samples *)samples)->histograms = histograms;
 }
 
+const RunTimes *times_find(const Samples *samples, RowId row, const char *histogram, uint32_t replication)
+{
+    return histograms_find(histograms_of(samples), histogram, row_index(samples, row), replication);
+}
+
 /* ---- rows ---- */
+
+RowTimes *row_times_empty(GArray *cases)
+{
+    RowTimes *times = g_new(RowTimes, 1);
+    *times = (RowTimes){ cases, g_ptr_array_new(), .longest = g_array_new(FALSE, FALSE, sizeof(double)) };
+    return times;
+}
 
 static void row_times_free(gpointer data)
 {
     RowTimes *times = data;
     g_array_unref(times->cases);
     g_array_unref(times->longest);
+    g_clear_pointer(&times->totals, g_array_unref);
     g_ptr_array_unref(times->runs);
     pooled_times_free(times->pool);
     g_free(times);
@@ -149,17 +162,15 @@ static RunTimes *find_other_times(const Samples *samples, const char *metric, gu
     return found;
 }
 
-static RowTimes *row_times_new(const Samples *samples, RowId row, const char *metric, const char *histogram)
+static RowTimes *row_times_new(const Samples *samples, RowId row, const char *metric, const char *base)
 {
+    const char *histogram = measure_of_same_part(base, metric);
     const char *ratio = times_ratio(metric);
     const char *counted = ratio ? ratio_with_late(samples, ratio) : metric;
     bool is_of_deliveries = ratio && is_delivery_ratio(ratio);
     g_autofree char *of_all = is_of_deliveries ? g_strdup(HISTOGRAM_LATENCY) : measure_base(histogram);
 
-    RowTimes *times = g_new0(RowTimes, 1);
-    times->runs = g_ptr_array_new();
-    times->longest = g_array_new(FALSE, FALSE, sizeof(double));
-    times->cases = samples_runs(samples, row, counted);
+    RowTimes *times = row_times_empty(samples_runs(samples, row, counted));
 
     bool is_stored = samples_find(samples->metrics, metric) >= 0;
     bool is_complete = samples_find(samples->metrics, counted) >= 0 || !is_stored;
@@ -225,16 +236,21 @@ static Known *known_of(const Samples *samples, const char *histogram)
     return known;
 }
 
-const RowTimes *times_of_row(const Samples *samples, RowId row, const char *metric)
+const RowTimes *times_once(const Samples *samples, RowId row, const char *metric, const char *histogram,
+                           TimesReader *read)
 {
-    const char *histogram = histogram_of(metric);
-    g_assert(histogram);
-
-    GHashTable *rows = known_of(samples, histogram)->rows;
+    GHashTable *rows = known_of(samples, measure_of_same_part(histogram, metric))->rows;
     gpointer key = GUINT_TO_POINTER(row_index(samples, row));
     if (!g_hash_table_contains(rows, key))
-        g_hash_table_insert(rows, key, row_times_new(samples, row, metric, histogram));
+        g_hash_table_insert(rows, key, read(samples, row, metric, histogram));
     return g_hash_table_lookup(rows, key);
+}
+
+const RowTimes *times_of_row(const Samples *samples, RowId row, const char *metric)
+{
+    const char *histogram = metric_text(measure_find(metric), METRIC_HISTOGRAM);
+    g_assert(histogram);
+    return times_once(samples, row, metric, histogram, row_times_new);
 }
 
 bool times_are_stored(const Samples *samples, const char *metric)
@@ -276,18 +292,34 @@ PooledTimes *times_pool(const RowTimes *times, const GArray *runs)
     return pooled_times_new(list, runs->len, longest);
 }
 
-GArray *times_within(const RowTimes *times, double limit)
+static GArray *shares_up_to(const RowTimes *times, double limit, bool has_whole_bucket)
 {
     GArray *shares = g_array_copy(times->cases);
     for (guint i = 0; i < shares->len; i++) {
         Sample *run = &g_array_index(shares, Sample, i);
+        const RunTimes *own = times->runs->pdata[i];
         if (isnan(run->denominator))
-            run->denominator = run_times_count(times->runs->pdata[i]);
+            run->denominator = run_times_count(own);
 
-        run->numerator = fmin(run->numerator, pooled_times_within(times->pool, times->runs->pdata[i], limit));
+        double count =
+            has_whole_bucket ? run_times_up_to_bucket(own, limit) : pooled_times_within(times->pool, own, limit);
+        if (times->totals)
+            run->numerator = count * run->denominator / g_array_index(times->totals, double, i);
+        else
+            run->numerator = fmin(run->numerator, count);
         run->value = run->numerator / run->denominator;
     }
     return shares;
+}
+
+GArray *times_within(const RowTimes *times, double limit)
+{
+    return shares_up_to(times, limit, false);
+}
+
+GArray *times_up_to_bucket(const RowTimes *times, double limit)
+{
+    return shares_up_to(times, limit, true);
 }
 
 /* ---- percentile() and within() ---- */

@@ -9,7 +9,7 @@
 static const char *const first_releases[] = {
     [SINCE_DEGREES_OF_LIVING] = "0.4", [SINCE_INTERRUPTION] = "1.4.0", [SINCE_SAMPLED_COUNTS] = "1.7.0",
     [SINCE_SKIPPED_MISSED] = "2.1.0",  [SINCE_WORK_DRAIN] = "2.1.0",   [SINCE_CATCH_UP] = "2.1.0",
-    [SINCE_WORST_WINDOW] = "2.2.0",    [SINCE_LATE_COPIES] = "2.3.0",  [SINCE_THIS_RELEASE] = BANYAN_VERSION,
+    [SINCE_CURVE] = "2.3.0",           [SINCE_LATE_COPIES] = "2.3.0",  [SINCE_THIS_RELEASE] = BANYAN_VERSION,
 };
 
 guint vintage_read(sqlite3 *db)

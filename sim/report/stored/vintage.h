@@ -10,8 +10,8 @@ typedef enum {
     SINCE_SKIPPED_MISSED, /* a publication whose source is down counts as missed */
     SINCE_WORK_DRAIN,     /* calls and messages may finish after `duration` */
     SINCE_CATCH_UP,       /* its metrics, with times from the restart */
-    SINCE_WORST_WINDOW,
-    SINCE_LATE_COPIES, /* those after the deadline count in latencies, hops and costs */
+    SINCE_CURVE,          /* of the windows, and the times of departures */
+    SINCE_LATE_COPIES,    /* those after the deadline count in latencies, hops and costs */
     SINCE_THIS_RELEASE,
 } Since;
 

@@ -181,7 +181,8 @@ static char *verdict_value(const Sentence *sentence, guint goal, const GoalCondi
 {
     const Expect *expect = goal_at(sentence, goal);
     double value = verdict->observed.value;
-    char *share = verdict->holds || isnan(value) ? NULL : goal_share_text(expect, verdict);
+    bool quotes_share = verdict->holds ? condition_needs_share(expect, verdict) : !isnan(value);
+    char *share = quotes_share ? goal_share_text(expect, verdict) : NULL;
     if (share)
         return share;
     if (verdict->lacks_receivers)

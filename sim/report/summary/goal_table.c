@@ -56,6 +56,9 @@ static char *definition_of(const Goals *goals, const Goal *goal)
     else
         g_string_printf(text, "%s %s", limit, account_words(samples, noun));
     g_string_append(text, goal_difference_to_tables(samples, expect));
+    int variant = expect->of ? samples_find(samples->variants, expect->of) : -1;
+    if (variant >= 0)
+        g_string_append_printf(text, ", for %s", samples_label(samples, (guint)variant));
 
     g_autoptr(GPtrArray) cases = covered_cases(goals, goal);
     g_autofree char *list = layout_list(cases);
@@ -93,8 +96,14 @@ static guint add_value(Table *table, const Samples *samples, const Expect *goal,
     marks |= marks_of_row(samples, row) & MARKS_OVERLOAD;
     marks |= caveats_of_cases(samples, goal, cell);
 
-    g_autofree char *number =
-        goal_value_text(goal, worst->observed.value, marks & MARKS_LOWER_BOUND, cell_scale(samples, goal->metric));
+    bool needs_share = condition_needs_share(goal, worst);
+    if (needs_share)
+        marks &= MARKS_OVERLOAD | 1U << MARK_ABSENCE;
+
+    Scale scale = cell_scale(samples, goal->metric);
+    g_autofree char *number = needs_share
+                                  ? condition_share_cell(worst)
+                                  : goal_value_text(goal, worst->observed.value, marks & MARKS_LOWER_BOUND, scale);
     g_autofree char *symbols = g_strconcat(summary_symbols(marks & (MARKS_STARRED | MARKS_OVERLOAD)),
                                            worst->is_of_window ? WINDOW_MARK : "", NULL);
     table_add_marked(table, number, symbols);
@@ -151,12 +160,17 @@ static guint add_row(Table *table, const Goals *goals, guint variant, bool names
     for (guint i = 0; i < goals->shown->len; i++) {
         const Goal *goal = goal_shown(goals, i);
         GoalCell cell = goal_cell(goals, goal, variant);
+        if (!cell.is_covered) {
+            table_row(table, "", "", NULL);
+            continue;
+        }
+
         marks |= add_value(table, samples, goal->expect, &cell);
         add_verdict(table, samples, &cell, names_cases);
     }
 
     GoalVerdict verdict = goals_of_variant(goals, variant);
-    if (goals->shown->len > 1)
+    if (goals->all->len > 1)
         table_add_marked(table, goal_verdict_names[verdict],
                          verdict == GOAL_MISSED && misses_only_by_chance(goals, variant) ? CHANCE_MARK : "");
     return marks;
@@ -172,12 +186,10 @@ static void explain_misses(Table *table, const Goals *goals, const Goal *goal)
     for (guint v = 0; v < samples->variants->len; v++) {
         GoalCell cell = goal_cell(goals, goal, v);
         const GoalCondition *worst = &cell.worst;
-        if (worst->holds || !expectation_holds(goal->expect, worst->observed.value))
+        if (!expectation_holds(goal->expect, worst->observed.value))
             continue;
 
-        g_autofree char *late = goal_share_text(goal->expect, worst);
-        g_autofree char *reason =
-            late ? g_strconcat("only ", late, NULL) : expectation_unended_text(goal->expect, samples, worst);
+        g_autofree char *reason = expectation_unended_text(goal->expect, samples, worst);
         const char *name = samples->variants->len > 1 ? samples_label(samples, v) : NULL;
         if (reason)
             g_ptr_array_add(reasons, name ? g_strdup_printf("with %s, %s", name, reason) : g_strdup(reason));
@@ -290,7 +302,7 @@ static Table *table_of(const Goals *goals, bool names_cases)
         table_column(table, 'l', "variant", "");
     for (guint i = 0; i < goals->shown->len; i++)
         add_headings(table, samples, goal_shown(goals, i)->expect);
-    if (goals->shown->len > 1)
+    if (goals->all->len > 1)
         table_column(table, 'l', "all goals", "");
 
     guint marks = 0;
@@ -345,7 +357,7 @@ void goal_table_add(Document *document, const Goals *goals)
 
 Document *goal_table_alone(const Goals *goals)
 {
-    if (!goals_are_shown(goals) || !goals_form_table(goals->samples))
+    if (!goals || !goals->form_table)
         return NULL;
 
     Document *document = document_new();

@@ -50,7 +50,7 @@ void overview_column_free(OverviewColumn *column);
 
 typedef struct {
     const Samples *samples;
-    const Goals *goals; /* NULL unless some are shown */
+    const Goals *goals; /* NULL unless it has criteria */
     Baseline baseline;
     GPtrArray *columns; /* OverviewColumn *; a share, if there is one, is the first */
 

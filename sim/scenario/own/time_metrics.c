@@ -8,6 +8,7 @@
 #include "core/metric_text.h"
 #include "core/units.h"
 #include "metric/built_in.h"
+#include "metric/window.h"
 #include "scenario/metrics.h"
 
 #define PERCENTILE "percentile"
@@ -147,6 +148,9 @@ bool histogram_has_times(const char *name)
             g_ptr_array_add(declared, (gpointer)retired);
 
         histograms = g_hash_table_new(g_str_hash, g_str_equal);
+        g_hash_table_add(histograms, (gpointer)HISTOGRAM_CURVE);
+        g_hash_table_add(histograms, (gpointer)HISTOGRAM_CURVE_OF_STAYING);
+        g_hash_table_add(histograms, (gpointer)HISTOGRAM_DEPARTURE);
         for (guint i = 0; i < declared->len; i++) {
             const char *histogram = metric_text(declared->pdata[i], METRIC_HISTOGRAM);
             if (histogram)

@@ -33,5 +33,13 @@ static inline void departures_add(DepartureTimes *departures, SimTime time)
 
 void departures_merge(DepartureTimes *into, const DepartureTimes *from);
 
+/* ---- the departures of the publication that is being evaluated, for goals on percentiles ---- */
+
+/* Begins with the members that got a copy only after they had departed. */
+void departures_begin(const World *world, const PublicationState *publication);
+
+/* Adds an expected member that departs without a copy at this time, which can be after the run. */
+void departures_note(const World *world, const PublicationState *publication, NodeId member, SimTime time);
+
 /* Reports missed_by_departure, if members can depart. */
 void departures_report(const World *world, Report *report);

@@ -128,6 +128,7 @@ static void count_one(Attribution *attribution, Why *why, Tally *tally, uint32_t
 {
     bool each = why->blames && !why->publications;
     why->publications++;
+    why->unserved += !attribution->world->publications[index].expected;
     for (NodeId v = 0; each && v < why->nodes; v++) {
         why->blames[v].cause = CAUSES;
         why->parents[v] = parent_of(attribution, index, v);

@@ -263,19 +263,17 @@ static void the_whole_stream_can_prove_a_miss(void)
     }
 }
 
-/* The misses of one window may still arrive.  In the other, all have arrived, and a tenth of them too late. */
+/* The misses of one window may still arrive.  But the mean of another is too high, and could only rise. */
 static void a_proven_miss_needs_no_longer_run(void)
 {
-    g_autoptr(Plan) plan = plan_with(GOAL(latency_p99_ms, le, 15));
+    g_autoptr(Plan) plan = plan_with(GOAL(latency_mean_ms, le, 15));
     g_autoptr(Samples) samples =
-        invent("worst_window_s: 10; latency_p99_ms: 20; delivery_ratio: 150/200; histogram latency: 10e6*140 20e6*10;"
-               "latency_lossiest_p99_ms: 10; delivery_ratio_worst: 50/100; histogram latency_lossiest: 10e6*50;"
-               "latency_worst_p99_ms: 20; delivery_ratio_slowest: 100/100; histogram latency_worst: 10e6*90 20e6*10;"
-               "remark(topic) VALUES ('" REMARK_END "')" EXACT);
-    Verdict judgement = goal_judge(plan->expects->pdata[0], samples, (RowId){ 0, 0 });
-    g_assert_false(judgement.worst.holds);
-    g_assert_true(judgement.is_proven);
-    g_assert_false(judgement.rests_on_bound);
+        invent("worst_window_s: 10; latency_mean_ms: 11; delivery_ratio: 950/1000; latency_worst_mean_ms: 20;"
+               "delivery_ratio_worst: 50/100; remark(topic) VALUES ('" REMARK_END "')" EXACT);
+    Verdict verdict = goal_judge(plan->expects->pdata[0], samples, (RowId){ 0, 0 });
+    g_assert_false(verdict.worst.holds);
+    g_assert_true(verdict.is_proven);
+    g_assert_false(verdict.rests_on_bound);
 }
 
 /* n equal differences have the p-value 2 / 2^n of the sign test. */

@@ -54,29 +54,31 @@ def mean_of_runs(metric, variant):
 
 
 def long_share(variant, limit):
-    """The share of the expected deliveries that arrive within a limit in ms, in the stream or a worst window."""
-    parts = [("delivery_ratio", "latency")]
-    if has_event(variant):
-        parts += [("delivery_ratio_slowest", "latency_worst", "latency"),
-                  ("delivery_ratio_worst", "latency_lossiest", "latency_worst", "latency")]
-    return min(share_of_part(variant, limit, *part) for part in parts)
+    """The share of the expected deliveries that arrive within a limit in ms, in the stream or its worst window."""
+    stream = share_of_stream(variant, limit)
+    return min(stream, share_of_curve(variant, limit)) if has_event(variant) else stream
 
 
-def share_of_part(variant, limit, ratio, *histograms):
-    """A run has the times of a part in the first histogram that it stores.  Misses by departure do not count."""
-    rows = query("long")
-    in_time = {(run, name): count for run, name, count in rows(
-        "SELECT run, name, total(count * max(0, min(1, (? - low) / (high - low)))) FROM histogram "
-        "JOIN run ON id = run WHERE variant = ? AND name LIKE 'latency%' GROUP BY 1, 2", 1e6 * limit, variant)}
-    other_misses = dict(rows(
-        "SELECT run, total(iif(name = 'delivery_ratio', denominator - numerator, -value)) FROM metric "
-        "WHERE name IN ('delivery_ratio', 'missed_by_departure') GROUP BY 1"))
+def counts_within(variant, name, limit):
+    """Returns for each run with this histogram the count up to the limit, and that of all."""
+    return {run: counts for run, *counts in query("long")(
+        "SELECT run, total(count * max(0, min(1, (? - low) / (high - low)))), total(count) FROM histogram "
+        "JOIN run ON id = run WHERE variant = ? AND name = ? GROUP BY 1", 1e6 * limit, variant, name)}
 
-    runs = []
-    for run, delivered, due in rows("SELECT run, numerator, denominator FROM metric JOIN run ON id = run "
-                                    "WHERE variant = ? AND name = ?", variant, ratio):
-        count = next((in_time[run, name] for name in histograms if (run, name) in in_time), 0)
-        runs.append((min(count, delivered), min(due, delivered + other_misses[run])))
+
+def share_of_curve(variant, limit):
+    """tests/report/goal/test_curve.py checks the stored curves."""
+    curves = counts_within(variant, "window_curve", limit) | counts_within(variant, "window_curve_staying", limit)
+    shares = [within / total for within, total in curves.values()]
+    return Mean(statistics.fmean(shares), statistics.stdev(shares) / math.sqrt(len(shares)))
+
+
+def share_of_stream(variant, limit):
+    """Members that depart within the limit do not count."""
+    arrived, departed = (counts_within(variant, name, limit) for name in ("latency", "departure"))
+    runs = [(arrived.get(run, [0])[0], due - departed.get(run, [0])[0]) for run, due in query("long")(
+        "SELECT run, denominator FROM metric JOIN run ON id = run WHERE variant = ? AND name = 'delivery_ratio'", variant)]
+
     expected = statistics.fmean(count for _, count in runs)
     share = statistics.fmean(count for count, _ in runs) / expected
     residuals = [(in_time - share * count) / expected for in_time, count in runs]

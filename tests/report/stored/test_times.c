@@ -136,10 +136,10 @@ static void shares_count_the_latencies_up_to_the_limit(void)
         SimTime median;
     } rows[] = {
         { WHOLE ": 3/4" BOTH, 0.5, 20 },
-        { WORST ": 3/4; delivery_ratio_slowest: 3/4; histogram latency: 0 20 30 30; histogram latency_worst: 20 30 30",
+        { WORST ": 3/4; " WHOLE
+                ": 4/5; histogram latency: 0 20 30 30; histogram window_curve: 20 30 30 4611686018427387904",
           0.25, 30 },
-        { WORST ": 3/4; delivery_ratio_slowest: 3/4; histogram latency: 0 20 30", 0.5, 20 },
-        { WORST ": 4/4; delivery_ratio_slowest: 4/4; histogram latency: 0 20 30", NAN, 0 },
+        { WORST ": 3/4; " WHOLE ": 3/4; histogram latency: 0 20 30", 0.5, 20 },
         { WHOLE ": 4/4" BOTH, 0.5, 20 },
         { WHOLE ": 1/4" BOTH, 0.25, 20 },
         { WHOLE ": 0.5" BOTH, NAN, 0 },

@@ -56,7 +56,7 @@ static void describe(Samples *samples, GString *out)
     g_string_append(out, g_strdelimit(g_strstrip(line), "?", '%')); /* "?" is a wildcard of the patterns */
 }
 
-static void only_limits_on_the_better_side_are_goals(void)
+static void a_table_needs_a_limit_or_range_for_all_variants(void)
 {
     static const Described rows[] = {
         { MET FAST, "Goals fast latency* at most 100 ms ms verdict 97.0 met" },
@@ -66,13 +66,15 @@ static void only_limits_on_the_better_side_are_goals(void)
         { "bytes_per_byte: 2/1 4/2" GOAL(e, bytes_per_byte, le, 3), "*(mean of the runs) at most 3 *" },
         { MET GOAL(e, latency_p99_ms, ge, 5), "none" },
         { MET GOAL(e, latency_p99_ms, eq, 97), "none" },
-        { MET GOAL(e, latency_p99_ms, within, 0..100), "none" },
+        { MET GOAL(e, latency_p99_ms, within, 0..100), "* from 0 ms to 100 ms * 97.0 met" },
+        { MET GOAL(e, latency_p99_ms, within, 50..100), "* 97.0 met" },
+        { MET GOAL(e, latency_p99_ms, within, 50..100) GOAL(f, latency_p99_ms, eq, 97), "none" },
         { "delivery_ratio: 1/2" GOAL(e, delivery_ratio, le, 1), "none" },
         { "publications: 5" GOAL(e, publications, le, 9), "none" },
         { MET FAST "of = a", "none" },
         { MET FAST "against = b", "none" },
         { AT(a, 4) MET AT(a, 5) MET FAST "where = network.loss=0", "none" },
-        { MET FAST GOAL(e, latency_p99_ms, ge, 5), "* 97.0 met * Failed: e." },
+        { MET FAST GOAL(e, latency_p99_ms, ge, 5), "* at least 5 ms * 97.0 met 97.0 met met" },
         { MET META("planned", "4 0 0") FAST, "none" },
     };
     EACH_ROW (row, rows)
@@ -127,7 +129,7 @@ static void random_runs_only_bound_the_rate_of_misses(void)
 static void a_latency_names_the_share_that_it_covers(void)
 {
     static const Described rows[] = {
-        { MET "delivery_ratio: 0.982*3" FAST, "* 97.0* missed* is missed: only 98.2 % arrive." },
+        { MET "delivery_ratio: 0.982*3" FAST, "* 98.2 % arrive missed" },
         { MET "delivery_ratio: 0.99*3" FAST, "* 97.0 met" },
         { MISSED "delivery_ratio: 0.5*3" FAST, "* 103* missed *" },
         { MET "delivery_ratio: 0.982*3" FAST GOAL(e, delivery_ratio, ge, 0.5), "* 97.0* met 98.2 met met *" },
@@ -137,8 +139,7 @@ static void a_latency_names_the_share_that_it_covers(void)
               a, 5) "messages: 5*3; latency_mean_ms: 50*3; delivery_ratio: 0.5*3" GOAL(e, latency_mean_ms, le, 100)
               CHEAP,
           "*: not met at nodes = 4 (mean latency 200 ms); not met at 5 (50 % arrive)." },
-        { "completion_mean_ms: 5*3; completed_ratio: 0.5*3" GOAL(e, completion_mean_ms, le, 9),
-          "* missed* only 50 % of the observations count." },
+        { "completion_mean_ms: 5*3; completed_ratio: 0.5*3" GOAL(e, completion_mean_ms, le, 9), "* 50 % count missed" },
     };
     EACH_ROW (row, rows)
         check_description(row, describe);
@@ -211,7 +212,7 @@ int main(int argc, char **argv)
 {
     g_test_init(&argc, &argv, NULL);
     g_test_set_nonfatal_assertions();
-    CASE(only_limits_on_the_better_side_are_goals);
+    CASE(a_table_needs_a_limit_or_range_for_all_variants);
     CASE(the_interval_proves_a_hit_or_a_miss);
     CASE(random_runs_only_bound_the_rate_of_misses);
     CASE(a_latency_names_the_share_that_it_covers);

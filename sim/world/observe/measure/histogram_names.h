@@ -3,11 +3,10 @@
 #pragma once
 #include <stdint.h>
 
-#define HISTOGRAM_LATENCY "latency"                   /* of the deliveries behind latency_p99_ms */
-#define HISTOGRAM_LATENCY_DURING "latency_during"     /* the same for delivery_ratio_during; since 1.5.0 */
-#define HISTOGRAM_LATENCY_WORST "latency_worst"       /* the same for latency_worst_p99_ms; since 2.2.0 */
-#define HISTOGRAM_LATENCY_LOSSIEST "latency_lossiest" /* the same for delivery_ratio_worst, if its window is another */
-#define HISTOGRAM_CATCH_UP "catch_up"                 /* from the restart, for the gaps that are filled; since 2.1.0 */
+#define HISTOGRAM_LATENCY "latency"               /* of the deliveries behind latency_p99_ms */
+#define HISTOGRAM_LATENCY_DURING "latency_during" /* the same for delivery_ratio_during; since 1.5.0 */
+#define HISTOGRAM_LATENCY_WORST "latency_worst"   /* the same for latency_worst_p99_ms; since 2.2.0 */
+#define HISTOGRAM_CATCH_UP "catch_up"             /* from the restart, for the gaps that are filled; since 2.1.0 */
 
 /* A histogram with one value: the number of messages sent before time 0.  A run has it only if there were any. */
 #define HISTOGRAM_SETTLE_MESSAGES "settle_messages"

@@ -3,7 +3,7 @@
  * publications are evaluated, and a step is released after its last window.  So the memory does not grow with the stream.
  *
  * A window is no worse than the worst of its steps.  So a track judges it only if one of its steps is a suspect: worse
- * than the worst window so far. */
+ * than the worst window so far, in some respect. */
 #include "world/observe/measure/slider.h"
 
 #include <math.h>
@@ -16,7 +16,14 @@ typedef struct {
     uint64_t expected, delivered;
     uint64_t members;          /* of the publications that have a receiver */
     unsigned __int128 reached; /* the sum of their members times their share, with SHARE_BITS */
+} Reach;
+
+typedef struct {
+    Reach reach;
     SparseHistogram latency;
+    CurveStep curve;
+    uint32_t tail;     /* when the step is complete: the bucket of its 99th percentile */
+    bool lowers_curve; /* then: curve_may_fall() */
 } Counts;
 
 /* The counts of a step that is in use. */
@@ -41,20 +48,25 @@ typedef struct {
 
 /* Orders windows by their bucket, and then by their value.  More is worse. */
 typedef struct {
-    uint32_t bucket; /* of the 99th percentile, plus 1; 0 for the ratio */
+    uint32_t bucket; /* of the 99th percentile; 0 for the ratio */
     double value;    /* the mean latency, or the negated ratio */
 } Badness;
 
 typedef struct {
     Badness badness;
     uint32_t window; /* NO_WINDOW at first */
-    Counts counts;
 } Extreme;
 
 #define NO_WINDOW UINT32_MAX
 
 typedef struct {
     Extreme lossiest, slowest;
+    Reach reach;             /* of `lossiest` */
+    SparseHistogram latency; /* of `slowest` */
+    double highest_mean;     /* NaN at first */
+    Curve curve;
+    Histogram *departures; /* of the whole stream; NULL without any */
+
     SimTime last_served, last_unserved; /* when the last publications with and without a receiver were due */
     uint32_t unserved;                  /* the latter */
     uint32_t rechecked; /* the steps before this index are suspects, because `slowest` has a lower mean now */
@@ -64,7 +76,7 @@ struct Slider {
     const World *world; /* owns all memory */
     SimTime length;
     SimTime origin; /* when the first publication is due */
-    uint32_t track_count, first_by_mean;
+    uint32_t track_count, curve_count;
     Track *tracks;
 
     GArray *steps, *windows;
@@ -75,7 +87,10 @@ struct Slider {
     uint32_t publication; /* the one that is being counted */
     SimTime due;
     uint32_t current; /* its step */
-    Counts sum;       /* of the window that is being judged */
+
+    /* Of the window that is being judged. */
+    SparseHistogram latency;
+    CurveWindow *sum;
 };
 
 static Step *step_at(const Slider *slider, uint32_t index)
@@ -88,6 +103,11 @@ static Window *window_at(const Slider *slider, uint32_t index)
     return &g_array_index(slider->windows, Window, index);
 }
 
+static Counts *counts_at(const Slider *slider, uint32_t step, uint32_t track)
+{
+    return &step_at(slider, step)->counts->of_track[track];
+}
+
 static uint32_t suspect_words(const Slider *slider)
 {
     return (slider->track_count + 63) / 64;
@@ -98,14 +118,17 @@ static uint32_t suspect_words(const Slider *slider)
 static void counts_empty(Counts *counts)
 {
     sparse_histogram_empty(&counts->latency);
-    *counts = (Counts){ .latency = counts->latency };
+    curve_step_empty(&counts->curve);
+    counts->reach = (Reach){ 0 };
 }
 
 static void step_counts_free(gpointer data)
 {
     StepCounts *counts = data;
-    for (uint32_t t = 0; t < counts->track_count; t++)
+    for (uint32_t t = 0; t < counts->track_count; t++) {
         sparse_histogram_clear(&counts->of_track[t].latency);
+        curve_step_clear(&counts->of_track[t].curve);
+    }
     g_free(counts);
 }
 
@@ -133,15 +156,15 @@ static void step_unuse(Slider *slider, Step *step)
 
 /* ---- which is worse ---- */
 
-static double reached_share(const Counts *counts)
+static double reached_share(const Reach *reach)
 {
-    unsigned __int128 fixed_point = counts->reached / counts->members;
+    unsigned __int128 fixed_point = reach->reached / reach->members;
     return ldexp((double)fixed_point, -SHARE_BITS);
 }
 
-static Badness loss_of(const Counts *counts)
+static Badness loss_of(const Reach *reach)
 {
-    return (Badness){ .value = counts->delivered == counts->expected ? -1 : -reached_share(counts) };
+    return (Badness){ .value = reach->delivered == reach->expected ? -1 : -reached_share(reach) };
 }
 
 /* The rank is that of histogram_quantile(). */
@@ -159,11 +182,6 @@ static double mean_of(const SparseHistogram *latency)
     return (double)latency->sum / (double)latency->count;
 }
 
-static Badness slowness_of(const Slider *slider, uint32_t track, const SparseHistogram *latency)
-{
-    return (Badness){ track < slider->first_by_mean ? 1 + tail_bucket(latency) : 0, mean_of(latency) };
-}
-
 static bool is_worse(Badness one, const Extreme *extreme, bool wins_tie)
 {
     if (extreme->window == NO_WINDOW)
@@ -179,62 +197,89 @@ static bool may_precede(const Slider *slider, uint32_t step, const Extreme *extr
     return extreme->window != NO_WINDOW && step < window_at(slider, extreme->window)->end;
 }
 
+/* Also completes the counts of the step. */
 static bool is_suspect(const Slider *slider, uint32_t step, uint32_t track)
 {
-    const Counts *counts = &step_at(slider, step)->counts->of_track[track];
-    const Extreme *lossiest = &slider->tracks[track].lossiest, *slowest = &slider->tracks[track].slowest;
-    if (counts->expected && is_worse(loss_of(counts), lossiest, may_precede(slider, step, lossiest)))
+    Counts *counts = counts_at(slider, step, track);
+    const Track *own = &slider->tracks[track];
+    counts->tail = counts->latency.count ? tail_bucket(&counts->latency) : 0;
+    counts->lowers_curve = counts->curve.expected && curve_may_fall(&own->curve, &counts->curve, &counts->latency);
+    if (counts->lowers_curve)
+        return true;
+    if (counts->reach.expected &&
+        is_worse(loss_of(&counts->reach), &own->lossiest, may_precede(slider, step, &own->lossiest)))
         return true;
     if (!counts->latency.count)
         return false;
-    if (step < slider->tracks[track].rechecked)
-        return true;
 
-    /* One step can give a window its percentile, and another its mean. */
-    Badness slowness = slowness_of(slider, track, &counts->latency);
-    slowness.bucket = MAX(slowness.bucket, slowest->badness.bucket);
-    return is_worse(slowness, slowest, may_precede(slider, step, slowest));
+    /* One step can give a window its percentile, and another its mean.  The highest mean is no lower than this one's. */
+    Badness slowness = { MAX(counts->tail, own->slowest.badness.bucket), mean_of(&counts->latency) };
+    return step < own->rechecked || is_worse(slowness, &own->slowest, may_precede(slider, step, &own->slowest));
 }
 
 /* ---- windows ---- */
 
-static void counts_add(Counts *sum, const Counts *more)
-{
-    sum->expected += more->expected;
-    sum->delivered += more->delivered;
-    sum->members += more->members;
-    sum->reached += more->reached;
-    sparse_histogram_merge(&sum->latency, &more->latency);
-}
-
-static void extreme_offer(Extreme *extreme, uint32_t window, Badness badness, const Counts *counts)
+/* Returns true if the window is the new extreme. */
+static bool extreme_offer(Extreme *extreme, uint32_t window, Badness badness)
 {
     if (!is_worse(badness, extreme, window < extreme->window))
+        return false;
+
+    *extreme = (Extreme){ badness, window };
+    return true;
+}
+
+/* `bound` has the mean of the window, and the highest tail of its steps. */
+static void judge_slowness(Slider *slider, uint32_t track, uint32_t window, Badness bound)
+{
+    Track *own = &slider->tracks[track];
+    own->highest_mean = fmax(own->highest_mean, bound.value);
+    if (!is_worse(bound, &own->slowest, window < own->slowest.window))
         return;
 
-    extreme->badness = badness;
-    extreme->window = window;
-    counts_empty(&extreme->counts);
-    counts_add(&extreme->counts, counts);
+    sparse_histogram_empty(&slider->latency);
+    for (uint32_t s = window_at(slider, window)->first; s < window_at(slider, window)->end; s++)
+        sparse_histogram_merge(&slider->latency, &counts_at(slider, s, track)->latency);
+
+    double mean = own->slowest.badness.value;
+    if (!extreme_offer(&own->slowest, window, (Badness){ tail_bucket(&slider->latency), bound.value }))
+        return;
+
+    sparse_histogram_empty(&own->latency);
+    sparse_histogram_merge(&own->latency, &slider->latency);
+    if (bound.value < mean)
+        own->rechecked = slider->steps->len + WINDOW_STEPS;
 }
 
 static void track_judge(Slider *slider, uint32_t track, uint32_t window)
 {
-    Counts *sum = &slider->sum;
-    counts_empty(sum);
-    for (uint32_t s = window_at(slider, window)->first; s < window_at(slider, window)->end; s++)
-        counts_add(sum, &step_at(slider, s)->counts->of_track[track]);
+    Reach reach = { 0 };
+    SparseHistogram totals = { 0 };
+    uint32_t tail = 0;
+    bool lowers_curve = false;
+    for (uint32_t s = window_at(slider, window)->first; s < window_at(slider, window)->end; s++) {
+        const Counts *counts = counts_at(slider, s, track);
+        reach.expected += counts->reach.expected;
+        reach.delivered += counts->reach.delivered;
+        reach.members += counts->reach.members;
+        reach.reached += counts->reach.reached;
+        totals.count += counts->latency.count;
+        totals.sum += counts->latency.sum;
+        tail = MAX(tail, counts->tail);
+        lowers_curve |= counts->lowers_curve;
+    }
 
     Track *own = &slider->tracks[track];
-    if (sum->expected)
-        extreme_offer(&own->lossiest, window, loss_of(sum), sum);
-    if (!sum->latency.count)
+    if (reach.expected && extreme_offer(&own->lossiest, window, loss_of(&reach)))
+        own->reach = reach;
+    if (totals.count)
+        judge_slowness(slider, track, window, (Badness){ tail, mean_of(&totals) });
+    if (!lowers_curve)
         return;
 
-    double mean = own->slowest.badness.value;
-    extreme_offer(&own->slowest, window, slowness_of(slider, track, &sum->latency), sum);
-    if (own->slowest.badness.value < mean)
-        own->rechecked = slider->steps->len + WINDOW_STEPS;
+    for (uint32_t s = window_at(slider, window)->first; s < window_at(slider, window)->end; s++)
+        curve_window_add(slider->sum, &counts_at(slider, s, track)->curve, &counts_at(slider, s, track)->latency);
+    curve_lower(&own->curve, slider->sum);
 }
 
 static void window_judge(Slider *slider, uint32_t index)
@@ -368,14 +413,25 @@ void slider_add(Slider *slider, uint32_t track, const PublicationOutcome *outcom
     }
     own->last_served = MAX(own->last_served, slider->due);
 
-    Counts *counts = &step_at(slider, slider->current)->counts->of_track[track];
-    counts->expected += outcome->expected;
-    counts->delivered += outcome->delivered;
-    counts->members += outcome->members;
+    Counts *counts = counts_at(slider, slider->current, track);
+    counts->reach.expected += outcome->expected;
+    counts->reach.delivered += outcome->delivered;
+    counts->reach.members += outcome->members;
     sparse_histogram_merge(&counts->latency, &outcome->latency[0]);
 
     unsigned __int128 all = (unsigned __int128)outcome->members << SHARE_BITS;
-    counts->reached += outcome->delivered == outcome->expected ? all : all * outcome->delivered / outcome->expected;
+    counts->reach.reached +=
+        outcome->delivered == outcome->expected ? all : all * outcome->delivered / outcome->expected;
+
+    if (track < slider->curve_count)
+        curve_step_add(&counts->curve, outcome);
+    if (!outcome->departures || !outcome->departures->count)
+        return;
+
+    if (!own->departures)
+        own->departures =
+            world_own_with(slider->world, world_new(slider->world, Histogram, 1), (GDestroyNotify)histogram_clear);
+    histogram_merge_sparse(own->departures, outcome->departures);
 }
 
 void slider_end(Slider *slider)
@@ -393,21 +449,24 @@ void slider_finish(Slider *slider)
     windows_add_before(slider, MAX(step_at(slider, slider->steps->len - 1)->number + 1, WINDOW_STEPS));
 }
 
-static void extreme_read(const Extreme *extreme, WindowDeliveries *window)
+WindowReach slider_lossiest(const Slider *slider, uint32_t track)
 {
-    window->expected = extreme->counts.expected;
-    window->delivered = extreme->counts.delivered;
-    window->reached = -loss_of(&extreme->counts).value;
-    histogram_merge_sparse(&window->latency, &extreme->counts.latency);
+    const Reach *reach = &slider->tracks[track].reach;
+    return (WindowReach){ reach->expected, reach->delivered, -loss_of(reach).value };
 }
 
 void slider_read(const Slider *slider, uint32_t track, WorstWindows *worst)
 {
     const Track *own = &slider->tracks[track];
-    const Extreme *slowest = own->slowest.window == NO_WINDOW ? &own->lossiest : &own->slowest;
-    extreme_read(&own->lossiest, &worst->lossiest);
-    extreme_read(slowest, &worst->slowest);
-    worst->are_one = slowest->window == own->lossiest.window;
+    worst->lossiest = slider_lossiest(slider, track);
+    worst->highest_mean = own->highest_mean;
+    histogram_merge_sparse(&worst->slowest, &own->latency);
+    if (own->departures)
+        histogram_merge(&worst->departures, own->departures);
+
+    /* The curve of a single window is the histogram of the stream. */
+    if (track < slider->curve_count && worst->lossiest.expected && (worst->is_for_goals || slider->windows->len > 1))
+        curve_read(&own->curve, worst);
 }
 
 uint32_t slider_last_unserved(const Slider *slider, uint32_t track)
@@ -422,29 +481,33 @@ static void slider_free(gpointer data)
 {
     Slider *slider = data;
     for (uint32_t t = 0; t < slider->track_count; t++) {
-        sparse_histogram_clear(&slider->tracks[t].lossiest.counts.latency);
-        sparse_histogram_clear(&slider->tracks[t].slowest.counts.latency);
+        sparse_histogram_clear(&slider->tracks[t].latency);
+        curve_clear(&slider->tracks[t].curve);
     }
-    sparse_histogram_clear(&slider->sum.latency);
+    sparse_histogram_clear(&slider->latency);
     g_free(slider);
 }
 
-Slider *slider_new(const World *world, SimTime length, uint32_t tracks, uint32_t first_by_mean)
+Slider *slider_new(const World *world, SimTime length, uint32_t tracks, uint32_t curves, CurveWindow *sum)
 {
     g_assert(length >= WINDOW_STEPS && tracks > 0);
     Slider *slider = g_new(Slider, 1);
     *slider = (Slider){ .world = world,
                         .length = length,
                         .track_count = tracks,
-                        .first_by_mean = first_by_mean,
+                        .curve_count = curves,
+                        .sum = sum,
                         .tracks = world_new(world, Track, tracks),
                         .steps = world_array_new(world, Step),
                         .windows = world_array_new(world, Window),
                         .spares = world_own(world, g_ptr_array_new()) };
 
     for (uint32_t t = 0; t < tracks; t++)
-        slider->tracks[t] = (Track){
-            .lossiest.window = NO_WINDOW, .slowest.window = NO_WINDOW, .last_unserved = -1, .last_served = -1
-        };
+        slider->tracks[t] = (Track){ .lossiest.window = NO_WINDOW,
+                                     .slowest.window = NO_WINDOW,
+                                     .highest_mean = NAN,
+                                     .curve = CURVE_EMPTY,
+                                     .last_unserved = -1,
+                                     .last_served = -1 };
     return world_own_with(world, slider, slider_free);
 }

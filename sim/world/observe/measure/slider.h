@@ -5,16 +5,15 @@
  * shorter stream as a whole.  The stream has several tracks, such as one for each node set, and each has its own worst
  * windows.  Publications can be evaluated in any order, and the result does not depend on it. */
 #pragma once
-#include "metric/window.h"
-#include "world/observe/deliveries.h"
+#include "world/observe/measure/curve.h"
 
 enum { WINDOW_STEPS = 10 };
 
 typedef struct Slider Slider;
 
-/* `length` is that of a window; SIM_NEVER makes the whole stream one.  The slowest window of the tracks from
- * `first_by_mean` on is that with the highest mean, whatever its 99th percentile.  The run owns the result. */
-Slider *slider_new(const World *world, SimTime length, uint32_t tracks, uint32_t first_by_mean);
+/* `length` is that of a window; SIM_NEVER makes the whole stream one.  The first `curves` tracks get a curve, for which
+ * the slider uses `sum`.  The run owns the result. */
+Slider *slider_new(const World *world, SimTime length, uint32_t tracks, uint32_t curves, CurveWindow *sum);
 
 /* Announces a publication.  Call it in the order of the times at which they are due. */
 void slider_expect(Slider *slider, SimTime due);
@@ -27,7 +26,9 @@ void slider_end(Slider *slider);
 /* Call it once, after the last publication. */
 void slider_finish(Slider *slider);
 
-/* Sets the windows of *worst, whose histograms must be empty. */
+WindowReach slider_lossiest(const Slider *slider, uint32_t track);
+
+/* Sets the windows of *worst, whose histograms must be empty.  Its flag `is_for_goals` must be set. */
 void slider_read(const Slider *slider, uint32_t track, WorstWindows *worst);
 
 /* Returns the last publication with a member in the track, if it had no receiver; else PUBLICATION_NONE. */

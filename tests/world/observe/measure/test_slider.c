@@ -30,7 +30,7 @@ static void the_order_of_evaluation_does_not_matter(void)
     static const uint32_t strides[] = { 1, 7, SECONDS - 1 };
     g_autoptr(World) world = staged_new("", NULL);
     for (size_t s = 0; s < G_N_ELEMENTS(strides); s++) {
-        Slider *slider = slider_new(world, 10 * SIM_S, 1, 1);
+        Slider *slider = slider_new(world, 10 * SIM_S, 1, 0, NULL);
         for (uint32_t second = 0; second < SECONDS; second++)
             slider_expect(slider, second * SIM_S);
         for (uint32_t turn = 1; turn <= SECONDS; turn++)
@@ -41,8 +41,7 @@ static void the_order_of_evaluation_does_not_matter(void)
         slider_read(slider, 0, &worst);
         g_assert_cmpfloat(worst.lossiest.reached, ==, (5 * 0.5 + 5) / 10);
         g_assert_cmpuint(slider_last_unserved(slider, 0), ==, publication_due_at(SECONDS - 1));
-        histogram_clear(&worst.lossiest.latency);
-        histogram_clear(&worst.slowest.latency);
+        histogram_clear(&worst.slowest);
     }
 }
 

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Goals in the worst window, by hand."""
 import json
+import shutil
 import sqlite3
 from contextlib import closing
 from pathlib import Path
@@ -61,7 +62,7 @@ def times():
     equal(verdicts(PAUSE, "latency_p99_ms; le; 100 ms", "latency_p99_ms; le; 510 ms",
                    "latency_p99_ms; within; 0 ms .. 100 ms",
                    "latency_p90_ms; le; 20 ms", "percentile(95 %); le; 100 ms"),
-          [(False, 510), (True, 510), (False, 510), (True, 20), (False, 500)], "percentiles of the slowest window")
+          [(False, 510), (True, 510), (False, 510), (True, 20), (False, 500)], "percentiles of the worst window")
     equal(verdicts(PAUSE, "latency_mean_ms; le; 50 ms", "within(100 ms); ge; 95 %", "within(100 ms); ge; 90 %"),
           [(False, 64), (False, 0.9), (True, 0.9)], "its mean, and its share in time")
 
@@ -89,6 +90,9 @@ def no_receiver():
     gone = CRASH + "nodes = 1..39; "
     goals = "delivery_ratio; ge; 95 %", "latency_p99_ms; le; 1 s", "latency_mean_ms; le; 1 s"
     equal(verdicts(gone, *goals), [(False, None)] * 3, "a crash of all receivers meets no goal")
+    with closing(sqlite3.connect("out/results.db")) as db:
+        equal(db.execute("SELECT count(value) FROM metric WHERE name = 'delivery_ratio_worst'").fetchone(), (0,),
+              "and has no worst ratio")
     equal([holds for holds, _ in verdicts(gone + "recover-after = 5 s", *goals)], [True] * 3, "unless they return")
     slow = "at = 995 s; recover-after = 500 s; [scenario] drain = 1 s; [failure s] kind = slow; nodes = 3; factor = 2"
     equal(found(gone + slow, goals[0])[0]["holds"], True, "also after the run, and beside a failure that lasts")
@@ -99,19 +103,78 @@ def no_receiver():
           [(True, 1)], "a workload that ends before the failure meets its goal")
 
 
-def earlier_results():
-    found(CRASH + "nodes = 39; [variant a]; [variant b]", "delivery_ratio; ge; 95 %", "hops_max; le; 9")
-    with closing(sqlite3.connect("out/results.db")) as db, db:
-        db.execute("UPDATE meta SET value = '2.1.0' WHERE key = 'version'")
+def periods():
+    def run(keys, *words):
+        return banyan(*words, scenario(keys), "-o", "out", "-j", 1)
 
-    done = banyan("compare", "out")
-    check(done.returncode == 0 and "run --update" in " ".join(done.stdout.split()) and
-          "--replications" not in done.stdout, "runs of 2.1.0 cannot prove a goal that needs a window", done)
+    goal = "[expect e] metric = delivery_ratio; op = ge; value = 95 %; "
+    for words, keys in (("run",), ""), (("tune",), "[sweep] workload.w.size = 1 kB, 2 kB"):
+        said = " ".join(run(CRASH + goal + keys, *words).stdout.split())
+        check("period = whole-stream" in said and "99.7 %" in said, f"`{words[0]}` names the whole stream", said)
+
+    done = run(CRASH + goal + "period = whole-stream", "run")
+    check(done.returncode == 0 and "period" not in done.stdout, "which `period` can choose", done)
+    check("period" not in run(CRASH + goal + "value = 99.9 %", "run").stdout, "unless it misses the goal too")
+    check("no effect" in banyan("check", scenario(goal + "op = eq; period = whole-stream")).stdout,
+          "a goal without windows has no use for it")
+
+    rare = CRASH + "[workload v] kind = publish; interval = 5 s; duration = 1000 s; "
+    for name, is_rare in ("v", True), ("w", False):
+        done = banyan("run", study(rare, f"delivery_ratio[workload.{name}]; ge; 1 %"), "-o", "out", "-j", 1)
+        equal("fewer than 5 publications" in done.stderr, is_rare, f"a note says if workload {name} is too rare")
+
+
+def cells(keys, *goals):
+    return [[(cell["variant"], cell["verdict"]) for cell in one.get("cells", ())] for one in found(keys, *goals)]
+
+
+def table():
+    cases = (TREE + "[workload w] publications = 30; [case calm]; [case leaf] failure.c.nodes = 39; "
+             "[case inner] failure.c.nodes = 1; [failure c] kind = crash; nodes = 38; at = 9 s; ")
+    goal = "delivery_ratio; ge; 95 %; "
+    equal([one["holds"] for one in found(cases, goal + "case=calm, case=leaf", goal + "case=leaf, case=inner")],
+          [True, False], "`where` can list several cases")
+    for case, status in ("leaf", 0), ("inner", 3), ("calm", 0):
+        done = banyan("run", study(cases, goal + "case=leaf, case=inner"), "-o", case, "-j", 1, "--set", f"case={case}")
+        equal(done.returncode, status, f"also if only the case {case} is run")
+
+    extra = TREE + "[case calm]; [case busy] workload.v.kind = publish; workload.v.publications = 3; "
+    equal(cells(extra, "delivery_ratio[workload.v]; ge; 95 %"), [[("default", "met")]],
+          "a goal on a workload covers only the cases that have it")
+
+    variants = CRASH + "[variant a]; [variant b] failure.c.nodes = 39; "
+    claims = ("[expect own] metric = hops_max; of = b; op = eq; value = 3; "
+              "[expect range] metric = hops_max; op = within; value = 0 .. 4; ")
+    equal(cells(variants + claims), [[("b", "met")], [("a", "met"), ("b", "met")]], "all goals stand in the table")
+
+    lead = "[expect lead] metric = delivery_ratio; against = a; op = lt; "
+    lines = banyan("run", scenario(variants + claims + lead), "-o", "out", "-j", 1).stdout.splitlines()
+    equal([line.split()[-1] for line in lines if line.startswith(("a ", "b ")) and " met " in line], ["met", "missed"],
+          "and the verdict on all covers a goal with `against`")
+
+    said = banyan("run", study(CRASH, "latency_p99_ms; le; 1 s"), "-o", "out", "-j", 1).stdout
+    check("68.4 % in time" in " ".join(said.split()), "a cell has the share if its time would contradict the verdict", said)
+
+
+def earlier_results():
+    for version, goal, lacking in (("2.1.0", "delivery_ratio; ge; 95 %", "worst_window_s"),
+                                   ("2.2.0", "latency_p90_ms; le; 1 s", "latency_worst_mean_ms")):
+        found(CRASH + "nodes = 39; [variant a]; [variant b]", goal, "hops_max; le; 9")
+        with closing(sqlite3.connect("out/results.db")) as db, db:
+            db.execute("UPDATE meta SET value = ? WHERE key = 'version'", (version,))
+            db.execute("DELETE FROM metric WHERE name = ?", (lacking,))
+
+        done = banyan("compare", "out")
+        check(done.returncode == 0 and "run --update" in " ".join(done.stdout.split()) and
+              "--replications" not in done.stdout, f"runs of {version} cannot prove a goal that needs a window", done)
+        shutil.rmtree("out")
 
 
 ratios()
 times()
 cases()
 no_receiver()
+periods()
+table()
 earlier_results()
 end()

@@ -47,12 +47,15 @@ static void misses_count_unless_their_receivers_have_left(void)
         { { .metric = "latency_p99_ms", .op = EXPECT_LE, .value = 20 },
           DELIVERIES "; missed_by_departure: 4",
           90.0 / 96 },
+        { { .metric = "latency_p99_ms", .op = EXPECT_LE, .value = 20 },
+          DELIVERIES "; delivery_ratio_worst: 90/100; missed_by_departure: 9; histogram departure: 20e6*4 21e6*5",
+          90.0 / 96 },
         { { .metric = "rpc_latency_p99_ms", .op = EXPECT_LE, .value = 15 }, CALLS, 50.0 / 100 },
         { { .metric = "consumer_latency_p99_ms", .op = EXPECT_LE, .value = 15 }, MESSAGES, 50.0 / 100 },
     };
     EACH_ROW (row, rows) {
         g_autoptr(Samples) samples = invent_last_row(row->results);
-        g_autoptr(GArray) shares = goal_shares(&row->goal, row->goal.metric, samples, last_row);
+        g_autoptr(GArray) shares = goal_shares(&row->goal, samples, last_row);
         g_assert_cmpuint(shares->len, ==, 1);
         g_assert_cmpfloat_with_epsilon(g_array_index(shares, Sample, 0).value, row->share, 1e-12);
     }
