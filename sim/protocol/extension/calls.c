@@ -71,14 +71,13 @@ static Obstacle obstacle_find(Node *self, const Extension *extension, NodeId to,
     return OBSTACLE_NONE;
 }
 
-/* A link can end while the plug-in waits, so a missing one need not be a mistake. */
+/* A link can end while a timer runs or a message travels, so a missing one need not be a mistake. */
 static void explain_missing_link(Node *self, const Version *version, NodeId to, GError **error)
 {
     const Extensible *base = version->extension->base;
-    bool has_waited = dispatch_of(self, version)->is_in_timer;
     const char *anywhere = base->has_seen ? "" : ", or set pushes_anywhere";
 
-    if (node_overlay_is_dynamic(self) || (has_waited && base->changes_links && base->changes_links(self)))
+    if (node_overlay_is_dynamic(self) || (base->changes_links && base->changes_links(self)))
         node_note(
             self, "missing-link",
             "the plug-in pushed or announced to a node that was not a neighbor at that time, so nothing was sent.  "
@@ -154,6 +153,12 @@ bool extension_send_or_fail(Node *self, NodeId to, const Message *publication, b
 
 bool extension_push(Node *self, NodeId to, const Message *publication)
 {
+    const Version *version = version_of(self);
+    if (version && publication->kind != KIND_FOR_RULE) {
+        extension_fail(self, dispatch_of(self, version)->place,
+                       "extension_push() needs a message that forward() or duplicate() got; store a copy of it");
+        return false;
+    }
     return extension_send_or_fail(self, to, publication, false, "extension_push");
 }
 

@@ -99,9 +99,7 @@ static void timer(Node *self, uint32_t tag)
     if (!version->extension->own.timer)
         node_fail(self, "a timer has expired, but the plug-in has no function timer(); add it");
 
-    dispatch_of(self, version)->is_in_timer = true;
     CALL_OWN(version, timer, self, tag - EXTENSION_TAGS);
-    dispatch_of(self, version)->is_in_timer = false;
 }
 
 static void neighbor_up(Node *self, NodeId other)
@@ -145,7 +143,7 @@ bool extension_has_forward(Node *self)
 /* The flags and the kind of a message that has arrived are none of the plug-in's business. */
 static Message message_for_rule(const Node *self, const Message *copy)
 {
-    Message message = node_message(self, copy->publication, copy->hops, 0);
+    Message message = node_message(self, copy->publication, copy->hops, KIND_FOR_RULE);
     message.word = copy->word;
     return message;
 }
@@ -156,6 +154,7 @@ void extension_forward(Node *self, const Message *publication, NodeId from, Node
     Message message = message_for_rule(self, publication);
     CALL_RULE(version, forward, self, &message, from, peers, count);
 
+    message.kind = 0;
     for (uint32_t i = 0; !version->extension->rules.forward && i < count; i++)
         (void)version->extension->base->push(self, peers[i], &message);
 }

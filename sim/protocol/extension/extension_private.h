@@ -41,6 +41,9 @@ struct Extension {
 
 enum { BASE_BYTES_MOST = 1024 };
 
+/* The kind of the messages that rules get.  It tells them from those that a plug-in has made, which lack the `word`. */
+enum { KIND_FOR_RULE = 15 };
+
 /* The configuration, and the shared data. */
 typedef struct {
     _Alignas(max_align_t) char base[BASE_BYTES_MOST];
@@ -54,7 +57,6 @@ typedef struct {
     const char *function; /* the name of the plug-in's function that is running; NULL: the base's code is */
     const char *place;    /* file and line of the plug-in's current call, from extension_at(); may be NULL */
     bool is_started;
-    bool is_in_timer; /* a timer of the plug-in has expired */
 } Dispatch;
 
 /* ---- kind.c ---- */

@@ -40,7 +40,9 @@ uint64_t node_after(Node *self, SimTime delay, uint32_t tag)
         return node_base_after(self, delay, tag);
 
     const Dispatch *dispatch = dispatch_of(self, version);
-    if (tag >= EXTENSION_TAGS)
+    if (delay < 0)
+        extension_fail(self, dispatch->place, "node_after() needs a delay that is not negative");
+    else if (tag >= EXTENSION_TAGS)
         extension_fail(self, dispatch->place,
                        "%s() sets a timer with the tag %u, which is reserved; use a tag below EXTENSION_TAGS (2^29)",
                        dispatch->function, tag);

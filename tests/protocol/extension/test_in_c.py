@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""An extension of GossipSub in C: values computed by hand, and its mistakes."""
+"""Extensions in C: values computed by hand, and their mistakes."""
 from pathlib import Path
 
 from fixture import compiled, metrics, settings, small
@@ -60,4 +60,16 @@ static const Protocol mine = { .variant = { .name = "mine" }, .publish = publish
 const Protocol *const banyan_protocols[] = { &mine, NULL };
 """))
 says(2, "add EXTENDS below", "another protocol cannot push", "run", CHAIN, "-j1", "--fresh", "--plugin", plain)
+
+# A new message lacks the tree and the sequence number of its publication.
+BASES = Path(HERE, "bases.c").read_text()
+for old, new, part in [
+    ("peers[i], message)", "peers[i], (Message[]){ node_message(self, message->publication, 0, 0) })",
+     "extension_push() needs a message that forward() or duplicate() got"),
+    ("node_after(self, 0", "node_after(self, -1", "node_after() needs a delay that is not negative"),
+]:
+    line = BASES[:BASES.index(old)].count("\n") + 1
+    plugin = compiled(write("changed.c", BASES.replace(old, new)))
+    says(2, f"changed.c:{line}: {part}", f"a wrong call names its line: {part}", "run",
+         small("chain", 5, kind="neutral-tree"), "-j1", "--fresh", "--plugin", plugin)
 end()

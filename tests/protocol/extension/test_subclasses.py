@@ -82,6 +82,18 @@ ARROWS = write("arrows.ini", "[scenario]\nreplications = 1\n[overlay]\nkind = fi
 check("against the direction" in notes(ARROWS, TO_ALL, "Flood"), "a push against an arrow gives a note")
 equal(metrics(ARROWS, "mine.py", "payload_messages"), [2], "and sends nothing")
 
+# Node 2 hangs below node 0 while node 1 is down, and then returns to node 1.  Only later does it ask node 0 for a copy.
+ASKS = FORWARD + """self.last = publication
+    super().forward(publication, sender, peers)
+    if (self.id, sender) == (2, 0):
+        self.after(20, self.send, sender, "again")
+def receive(self, sender, message):
+    self.push(sender, self.last)"""
+RETURNS = small("kary-tree", 3, "[failure f]\nkind = crash\nnodes = 1\nat = 1 s\nrecover-after = 8 s\n")
+said = notes(RETURNS, ASKS, "Tree", "overlay.arity=1", "protocol.repair=grandparent", "protocol.failback=1s",
+             "workload.w.publications=40", "workload.w.interval=1s")
+check("not a neighbor at that time" in said and "Error" not in said, "an answer to a former child gives a note", said)
+
 for base in BASES:
     said = notes(small("chain", 5), FORWARD + "self.push(3, publication)", base)
     check("mine.py, line 4" in said and "pushes_anywhere" in said, f"{base}: a push to a stranger names its line", said)
