@@ -41,12 +41,12 @@ static bool prepare_chosen(const void *config, const ProtocolScope *scope, void 
     return prepare(extension_version_for(config), config, scope, shared, error);
 }
 
-void extension_release(void *data)
+void extension_release(void *shared)
 {
-    JoinedData *shared = data;
-    const Version *version = shared->version;
+    JoinedData *joined = shared;
+    const Version *version = joined->version;
     if (version->extension->own.release)
-        version->extension->own.release(shared->own);
+        version->extension->own.release(joined->own);
     if (version->base->release)
         version->base->release(shared);
 }

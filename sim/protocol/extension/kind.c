@@ -9,19 +9,19 @@
 #include "protocol/extension/extension_private.h"
 #include "protocol/measured.h"
 
-static GSList *bases;                                   /* list of Extensible */
+static GSList *all_bases;                               /* list of Extensible */
 static GSList *declared_extensions, *joined_extensions; /* lists of Extension; they grow only while plug-ins load */
 G_LOCK_DEFINE_STATIC(versions);
 
-void extensible_add(const Variant *kind, const Extensible *const *rows, size_t count)
+void extensible_add(const Variant *kind, const Extensible *const *bases, size_t count)
 {
     g_assert(count == 1 && kind->config_size <= BASE_BYTES_MOST);
-    bases = g_slist_append(bases, (gpointer)*rows);
+    all_bases = g_slist_append(all_bases, (gpointer)*bases);
 }
 
 const Extensible *extensible_at(unsigned i)
 {
-    return g_slist_nth_data(bases, i);
+    return g_slist_nth_data(all_bases, i);
 }
 
 void extension_declare(const Protocol *protocol, const char *base, const ExtensionRules *rules)
@@ -99,7 +99,7 @@ const Variant *extension_acts_as(const Variant *kind)
 
 const Extensible *extensible_of(const Variant *kind)
 {
-    for (const GSList *item = bases; item; item = item->next)
+    for (const GSList *item = all_bases; item; item = item->next)
         if (&((const Extensible *)item->data)->protocol->variant == extension_base(kind))
             return item->data;
     return NULL;
@@ -144,8 +144,6 @@ static bool own_check(const Extension *extension, GError **error)
 {
     const Protocol *own = &extension->own;
     const Extensible *base = extension->base;
-    if (!base)
-        return error_set(error, SIM_ERROR_UNKNOWN, "unknown base; use flood, gossip, tree, plumtree or gossipsub");
     if (own->publish)
         return error_set(error, SIM_ERROR_RANGE, "%s has publish(); remove yours, and use the rule forward()",
                          base->title);
@@ -344,7 +342,7 @@ static Extension *extension_find(const Variant *given)
 
 static const Extensible *base_named(const char *name)
 {
-    for (const GSList *item = bases; item; item = item->next)
+    for (const GSList *item = all_bases; item; item = item->next)
         if (g_strcmp0(((const Extensible *)item->data)->protocol->variant.name, name) == 0)
             return item->data;
     return NULL;
@@ -357,8 +355,14 @@ const Variant *extension_join(const Variant *given, GError **error)
         return given;
 
     const Extensible *base = extension->base = base_named(extension->base_name);
+    if (!base) {
+        error_set(error, SIM_ERROR_UNKNOWN,
+                  "the protocol '%s' extends an unknown base; use flood, gossip, tree, plumtree or gossipsub",
+                  given->name);
+        return NULL;
+    }
     if (!own_check(extension, error)) {
-        g_prefix_error(error, "the protocol '%s' extends %s: ", given->name, base ? base->title : extension->base_name);
+        g_prefix_error(error, "the protocol '%s' extends %s: ", given->name, base->title);
         return NULL;
     }
 

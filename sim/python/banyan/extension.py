@@ -17,7 +17,7 @@ class Extension(Protocol, Router):
     pushes_anywhere: ClassVar[bool] = False     # True: push() may send to any node, and not only along the links
 
     def forward(self, publication: Publication, sender: int | None, peers: list[int], /) -> None:
-        """Send a new publication on; the built-in protocol would push it to `peers`.  At the source, `sender` is None."""
+        """Send a new publication on; the base would push it to `peers`.  At the source, `sender` is None."""
         for peer in peers:
             self.push(peer, publication)
 

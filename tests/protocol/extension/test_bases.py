@@ -76,8 +76,8 @@ same("neutral", "tree", CHURN, [*TREE, *REPAIR, DRAIN, "overlay.nodes=150"], "--
 
 # An empty subclass also drains as its base does, and is accepted where a rule is not.
 REFUSED = [("gossip", "mode=pull", []), ("gossip", "mode=anti-entropy", []), ("gossip", "infect=forever", []),
-           ("tree", "via-root=yes", [*TREE, *REPAIR]), ("tree", "use=all", ["overlay.kind=multi-tree", "overlay.trees=2",
-                                                                      "overlay.arity=2"])]
+           ("tree", "via-root=yes", [*TREE, *REPAIR]),
+           ("tree", "use=all", ["overlay.kind=multi-tree", "overlay.trees=2", "overlay.arity=2"])]
 for base, line, more in REFUSED:
     same("empty", base, CHURN, [f"protocol.{line}", *more])
     key, value = line.split("=")

@@ -15,7 +15,7 @@ GAP_TREE = EXAMPLES / "gap-tree.py"
 FORWARD = "def forward(self, publication, sender, peers):\n    "
 BASES = "Flood", "Gossip", "Tree", "Plumtree"
 
-# On a chain, hop h + 1 needs the luck of h nodes: 1 + 1/2 + 1/8 + 1/64 deliveries per publication, with a variance of 0.54.
+# On a chain, hop h + 1 needs the luck of h nodes: 1 + 1/2 + 1/8 + 1/64 deliveries each, with a variance of 0.54.
 for decay, mean, error in ("0%", 1, 0), ("50%", 1.640625, 4 * (0.54 / 2000) ** 0.5), ("100%", 4, 0):
     got, = metrics(small("chain", 5, kind="fading-flood"), f"{HERE}/fading_flood.py", "deliveries",
                    f"protocol.decay={decay}", "workload.w.publications=2000")
@@ -27,7 +27,7 @@ for fanout, latency in (1, 35), (2, 20), (6, 10):
                   "deliveries duplicates latency_mean_ms", f"protocol.fanout={fanout}", "workload.w.publications=6"),
           [36, 42 * fanout - 36, latency], f"gossip in a cycle with fanout {fanout}")
 
-# Node 1 is down for the publications at 3 s and 4 s.  Its children 3 and 4 see the gap at 5.02 s, and ask all six others.
+# Node 1 is down for the publications at 3 s and 4 s.  Its children see the gap at 5.02 s, and ask all six others.
 # The four nodes outside the subtree answer each with both publications, after 20 ms.
 OUTAGE = "[failure f]\nkind = crash\nnodes = 1\nat = 2.5 s\nrecover-after = 2 s\n"
 BINARY = ["overlay.arity=2", "workload.w.publications=8", "workload.w.interval=1s"]
@@ -57,8 +57,8 @@ FAR = ["overlay.degree=4", "network.latency=euclidean(100 ms)", "workload.w.publ
                               "grafts prunes delivery_ratio duplicates", *FAR)
 check(counts == [0, 0, 1] and duplicates > 0, "far pushes change no link of Plumtree", f"{counts} {duplicates}")
 
-# On a ring of 30, the only lazy link ends at node 15.  Its announcement of the far copy is 120 ms ahead of the tree, so the
-# other end requests the publication, once.
+# On a ring of 30, the only lazy link ends at node 15.  Its announcement of the far copy is 120 ms ahead of the tree,
+# so the other end requests the publication, once.
 for lines in [], ["protocol.batch=20ms"], ["protocol.repeat=500ms"], ["protocol.threshold=1"]:
     equal(metrics(small("ring", 30), subclass(SHORTCUT, "Plumtree"), "grafts prunes requests delivery_ratio",
                   "protocol.far=15", *lines), [0, 0, 1, 1], f"nor do the announcements that follow them {lines}")
@@ -67,7 +67,8 @@ for lines in [], ["protocol.batch=20ms"], ["protocol.repeat=500ms"], ["protocol.
 
 
 def notes(scenario, body, base, *lines):
-    done = banyan("run", scenario, "-j1", "--fresh", "--format=none", "--plugin", subclass(body, base), *settings(*lines))
+    plugin = subclass(body, base)
+    done = banyan("run", scenario, "-j1", "--fresh", "--format=none", "--plugin", plugin, *settings(*lines))
     return " ".join(done.stderr.split())
 
 
@@ -111,7 +112,8 @@ for part, body, base in [("Tree has the key 'buffer'", "buffer: int = 3", "Tree"
 
 # ---- what a node can read ----
 
-READS = FORWARD + "if sender is None:\n        print(publication.workload, publication.number, self.max_degree, self.timeout)"
+READS = FORWARD + """if sender is None:
+        print(publication.workload, publication.number, self.max_degree, self.timeout)"""
 SECOND = "[workload second]\nkind = publish\npublications = 2\nstart = 5 s\n"
 output = text("run", small("chain", 3, SECOND), "-j1", "--fresh", "--format=none", "--plugin", subclass(READS, "Tree"),
               *settings("protocol.repair=root", "protocol.max-degree=initial"))
@@ -136,7 +138,8 @@ class Mine(banyan.Protocol):
 ''')
 equal(metrics(small("two-tier", 5), ORDINARY, "at_core payload_messages", *TIERS), [1 + 3 * 10, 1 + 4 + 3],
       "an ordinary plug-in runs on two-tier, knows the core, and relays at clients")
-says(0, "clients may relay", "the set-up says so", "run", "small.ini", "--fresh", "--plugin", ORDINARY, *settings(*TIERS))
+says(0, "clients may relay", "the set-up says so", "run", "small.ini", "--fresh", "--plugin", ORDINARY,
+     *settings(*TIERS))
 
 output = text("compare", small("chain", 3, "[variant on]\n[variant off]\nprotocol.relay = no\n"), "-o", "compared",
               "--plugin", ORDINARY)
@@ -154,7 +157,8 @@ check('tree, changed by the plug-in "gap-tree"; k = 2' in output, "the set-up na
 
 for kind, line in [("gossip", "peers=cycle"), ("tree", "ask-around=2"), ("flood", "forward-probability=0.5^hops"),
                    ("gossip", "fanout=log(n)"), ("plumtree", "threshold=hops / 2")]:
-    says(2, "subclasses.md", f"{line} leads to the manual", "check", small("chain", 3, kind=kind), f"--set=protocol.{line}")
+    says(2, "subclasses.md", f"{line} leads to the manual", "check", small("chain", 3, kind=kind),
+         f"--set=protocol.{line}")
 for kind, line in ("unicast", "peers=cycle"), ("gossip", "interval=5 /s"), ("gossip", "fanout=many"):
     done = banyan("check", small("chain", 3, kind=kind), f"--set=protocol.{line}")
     check("subclasses.md" not in done.stderr, f"{line} of {kind} does not", done.stderr)
