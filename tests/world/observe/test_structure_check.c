@@ -174,7 +174,7 @@ static void hold_announcement(Node *self)
 
 static void announce_once(Node *self)
 {
-    unconfirmed_add(&state(self)->unconfirmed, 0, (Announcement){ 2, 1 }, SIM_NEVER);
+    unconfirmed_add(&state(self)->unconfirmed, 0, (Announcement){ 2, 1, 0 }, SIM_NEVER);
 }
 
 static void make_all_eager(Node *self)
