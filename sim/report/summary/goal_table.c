@@ -50,12 +50,13 @@ static char *definition_of(const Goals *goals, const Goal *goal)
     g_autofree char *limit = goal_limit_text(samples, expect);
 
     /* The name of within() ends with a limit of its own. */
+    const char *name = account_words(samples, noun), *basis = goal_difference_to_tables(samples, expect);
     GString *text = g_string_new("");
     if (isnan(time_metric_limit(expect->metric)))
-        g_string_printf(text, "%s %s", account_words(samples, noun), limit);
+        g_string_printf(text, "%s%s %s", name, basis, limit);
     else
-        g_string_printf(text, "%s %s", limit, account_words(samples, noun));
-    g_string_append(text, goal_difference_to_tables(samples, expect));
+        g_string_printf(text, "%s %s%s", limit, name, basis);
+
     int variant = expect->of ? samples_find(samples->variants, expect->of) : -1;
     if (variant >= 0)
         g_string_append_printf(text, ", for %s", samples_label(samples, (guint)variant));
