@@ -96,7 +96,7 @@ typedef struct {
 
 enum { TABLE_PAGE_LINES = 32 }; /* so many lines of cells fit on a page, with headings, caption and notes */
 
-enum { TABLE_COLUMN_WIDTH = 232 }; /* pt; such a Tabular fits a column of 84 mm at \footnotesize */
+enum { TABLE_COLUMN_WIDTH = 228 }; /* pt; such a Tabular fits a column of 84 mm at \footnotesize */
 
 /* Returns as many Tabular as the table needs to fit on paper.  With `seeks_column`, a table with intervals is made narrow
  * enough for one column of a paper, if possible.  Free the array. */

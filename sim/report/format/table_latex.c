@@ -9,7 +9,7 @@
 /* ---- widths, in pt, at the smallest size of \banyantable ---- */
 
 #define LINE_WIDTH 345.0 /* of the class article */
-#define COLUMN_GAP 5.0
+#define COLUMN_GAP 4.0
 #define EM 8.0
 
 enum { MAX_CHARACTERS = 108 };
@@ -22,7 +22,7 @@ static double character_width(gunichar character)
         double width;
     } classes[] = {
         { "il.,:;!'[]", 2.3 },      { "fj -I" NO_BREAK, 2.9 }, { "rst()", 3.2 }, { "cez", 3.6 },
-        { "0123456789ago*/", 4.0 }, { "bdhknpquvxy_", 4.5 },   { "MW", 8.1 },
+        { "0123456789ago*/–", 4.0 }, { "bdhknpquvxy_", 4.5 },   { "MW", 8.1 },
     };
 
     for (size_t i = 0; i < G_N_ELEMENTS(classes); i++)
