@@ -164,7 +164,7 @@ def missing_value():
     ratio = ask("run", "s.ini", "-o", "out")["variants"][0]["metrics"]["delivery_ratio_failure"]
     equal((ratio["mean"], ratio.get("pooled", "absent")), (None, None), "a ratio without a value keeps all its fields")
 
-    shows("failures of different lengths share their window", r"1 s 80\.0 exact 80\.0 .* 2 s 60\.0 exact 60\.0 ",
+    shows("failures of different lengths share their window", r"1 s 80\.0 \(exact\) 80\.0 .* 2 s 60\.0 \(exact\) ",
           said(f"replications = 1; {FIXED}; {TREE}; {STREAM}; [failure f]; kind = crash; nodes = 0; at = 1.2 s; "
                "[sweep]; failure.f.recover-after = 1 s, 2 s"))
 

@@ -53,6 +53,7 @@ typedef struct {
 
 typedef struct Sensitivity {
     const Plan *plan;
+    const char *window; /* such as "worst 10 s"; set by sensitivity_judge() */
     uint32_t point;
     char **metrics; /* the metric of the answer; then delivery_ratio, if that is another one */
     char *next;     /* the next metric of the answer, which is not watched; or NULL */

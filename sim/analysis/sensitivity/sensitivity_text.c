@@ -8,6 +8,7 @@
 #include "core/metric_text.h"
 #include "report/format/json.h"
 #include "report/format/layout.h"
+#include "report/stored/headline.h"
 #include "analysis/sensitivity/sensitivity.h"
 #include "analysis/plan_fields.h"
 #include "report/format/value.h"
@@ -54,11 +55,21 @@ static const char *mark_partial(Document *document, const char *metric, Reading 
     return "*";
 }
 
+/* The label of one of sensitivity->metrics.  Free it. */
+static char *label_of(const Sensitivity *sensitivity, guint metric)
+{
+    g_autofree char *declared = measure_label(sensitivity->metrics[metric]);
+    GString *label = g_string_new(declared);
+    if (sensitivity->window)
+        g_string_replace(label, HEADLINE_ANY_WINDOW, sensitivity->window, 0);
+    return g_string_free(label, FALSE);
+}
+
 /* ---- the result as written ---- */
 
 static void add_result(Document *document, const Sensitivity *sensitivity)
 {
-    g_autofree char *label = measure_label(sensitivity->metrics[0]);
+    g_autofree char *label = label_of(sensitivity, 0);
     g_autoptr(GPtrArray) values = g_ptr_array_new_with_free_func(g_free);
     for (uint32_t v = 0; v < sensitivity->plan->variant_count; v++) {
         g_autofree char *name = name_of(sensitivity, v);
@@ -114,7 +125,7 @@ static void add_row(Document *document, Table *table, const Sensitivity *sensiti
 /* Returns the changes that move this one of sensitivity->metrics most; NULL if there are none. */
 static Table *table_of(Document *document, const Sensitivity *sensitivity, guint metric)
 {
-    g_autofree char *label = measure_label(sensitivity->metrics[metric]);
+    g_autofree char *label = label_of(sensitivity, metric);
     g_autoptr(Table) table = table_new("");
     table_column(table, 'l', "parameter", "");
     table_column(table, 'l', "change", "");
@@ -178,7 +189,7 @@ static void add_order(Document *document, const Sensitivity *sensitivity)
         }
     }
 
-    g_autofree char *label = measure_label(sensitivity->metrics[0]);
+    g_autofree char *label = label_of(sensitivity, 0);
     g_autofree char *title = g_strconcat("Changes that alter the ranking by ", label, NULL);
     if (table_rows(table))
         document_table(document, title, g_steal_pointer(&table));
@@ -252,7 +263,7 @@ static void explain_omissions(Document *document, const Sensitivity *sensitivity
 {
     if (sensitivity->proportional->len) {
         g_autofree char *list = layout_list(sensitivity->proportional);
-        g_autofree char *label = measure_label(sensitivity->metrics[0]);
+        g_autofree char *label = label_of(sensitivity, 0);
         document_note(
             document, "",
             "The %s also depends on %s, but at most in proportion to the change, so the table leaves that out.", label,

@@ -309,6 +309,7 @@ static const char latex_table_macros[] =
     "\\def\\banyanrise#1{\\raisebox{0pt}[\\dimexpr\\height-\\normalbaselineskip\\relax]{#1}}%\n"
     "\\def\\banyantable#1{\\sbox0{\\small\\tabcolsep6pt#1}%\n"
     "\\ifdim\\wd0>\\linewidth\\sbox0{\\footnotesize\\tabcolsep4.5pt#1}\\fi\n"
+    "\\ifdim\\wd0>\\linewidth\\sbox0{\\footnotesize\\tabcolsep3pt#1}\\fi\n"
     "\\ifdim\\wd0>\\linewidth\\sbox0{\\footnotesize\\tabcolsep2pt#1}\\fi\n"
     "\\ifdim\\wd0>\\linewidth\\sbox0{\\scriptsize\\tabcolsep2pt#1}\\fi\n"
     "\\ifdim\\wd0>\\linewidth\\ifdefined\\resizebox\\sbox0{\\resizebox{\\linewidth}{!}{\\usebox0}}\\fi\\fi\n"

@@ -21,7 +21,7 @@ static double character_width(gunichar character)
         const char *characters;
         double width;
     } classes[] = {
-        { "il.,:;!'[]", 2.3 },      { "fj -I" NO_BREAK, 2.9 }, { "rst()", 3.2 }, { "cez", 3.6 },
+        { "il.,:;!'[]", 2.3 },       { "fj -I" NO_BREAK, 2.9 }, { "rst()", 3.2 }, { "cez", 3.6 },
         { "0123456789ago*/–", 4.0 }, { "bdhknpquvxy_", 4.5 },   { "MW", 8.1 },
     };
 
