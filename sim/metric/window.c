@@ -39,6 +39,7 @@ METRIC_TEXTS(names, { "latency_worst_mean_ms worst_window_s", METRIC_NEEDS, AN_E
              { "delivery_ratio_worst latency_worst_p99_ms", METRIC_OF_WHOLE_RUN, "" })
 
 METRIC_TEXTS(names, { "delivery_ratio_worst", METRIC_WITH_LATE, "arrival_ratio_worst" },
+             { "arrival_ratio_worst", METRIC_WITH_LATE, "" },
              { "arrival_ratio_worst", METRIC_NEEDS, "a deadline in [scenario]" },
              { "arrival_ratio_worst", METRIC_OF_WHOLE_RUN, "" })
 

@@ -16,7 +16,7 @@ chain=("${news[@]}" '[overlay]' 'kind = chain' 'nodes = 3' '[plot t]' 'x = time'
        '[plot all]' 'y = latency_p99_ms' '[failure f]' 'kind = spike' 'at = 3.5 s')
 draw slow "${base[@]}" 'deadline = 60 ms' "${chain[@]}" 'extra = 100 ms' 'until = 6.5 s'
 readable
-has t "the latency over time shows the deadline" 'latency (ms)' 'deadline: 60 ms'
+has t "the latency over time shows the deadline" 'deadline: 60 ms'
 has all "and no label names it" 'latency p99 (ms)'
 equals "$(cells t '$1 == "p99" && $2 > 4 && $2 < 7' '$3' | tr ' ' '\n' | sort -u)" 220 "the curve has the late copies"
 

@@ -24,8 +24,8 @@ PARTS = ["", "[nodes some]\nmembers = 3..9\n", "[workload other]\nkind = publish
          "[record]\nnodes = yes\n"]
 
 # What may differ: the shares in time, their number, the interruption, and the wall time.
-IN_TIME = re.compile(r"delivery_ratio|atomic_ratio|late_ratio|arrival_ratio|first_copies|deliveries\b|interruption"
-                     r"|(missed|late)_share|\w+_by_(depth|age)|wall_s|events_per_s")
+IN_TIME = re.compile(r"delivery_ratio|atomic_ratio|late_ratio|arrival_ratio|pending_in_time|first_copies|deliveries\b"
+                     r"|interruption|(missed|late)_share|\w+_by_(depth|age)|wall_s|events_per_s")
 SHOWN = "latency_p99_ms,latency_worst_p99_ms,latency_max_ms,hops_mean,bytes_per_byte"
 
 
@@ -99,6 +99,18 @@ def check_study(seed):
     return timed.mean("late_ratio")
 
 
+def pending_copies():
+    """In a chain, the last of four receivers gets its copy after 4 s."""
+    lab.write("s.ini", "[scenario]\nreplications = 1\ndrain = 2.5 s\n[network]\nlatency = 1 s\n[overlay]\nkind = chain\n"
+              "nodes = 5\n[protocol]\nkind = tree\n[workload w]\nkind = publish\npublications = 1\n")
+    for deadline, bounds in ("2.5 s", 3), ("2.6 s", 4):
+        screen = lab.text("run", "s.ini", "-o", "out", "--fresh", "--set", f"scenario.deadline={deadline}", "--metric",
+                          "delivery_ratio,arrival_ratio,within(3 s),latency_max_ms")
+        lab.equal(len(re.findall(r">\d", screen)), bounds,
+                  f"a deadline of {deadline}: the ratio is a lower bound only if a pending copy can be in time")
+
+
+pending_copies()
 first, last = map(int, os.environ.get("SEEDS", "1..60" if lab.SLOW else "1..4").split(".."))
 late = [check_study(seed) for seed in range(first, last + 1)]
 lab.check(sum(share > 0 for share in late) >= len(late) / 3, "many studies have late copies", str(late))

@@ -139,7 +139,8 @@ static Winner leader(Lead lead)
 static bool has_lower_bound(const InTime *in_time, RowPair rows, Winner winner)
 {
     RowId row = winner == WINNER_BASE ? rows.base : rows.other;
-    return winner_is_row(winner) && row_flaw(in_time->samples, row, in_time->ratio, FOR_VERDICT) == FLAW_LOWER_BOUND;
+    return winner_is_row(winner) && row_flaw(in_time->samples, row, ratio_with_late(in_time->samples, in_time->ratio),
+                                             FOR_VERDICT) == FLAW_LOWER_BOUND;
 }
 
 /* The significant leads of the three tests.  A row whose runs ended with pending deliveries might still catch up. */

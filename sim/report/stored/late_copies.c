@@ -5,6 +5,7 @@
 #include "report/format/measure.h"
 #include "report/stored/settings.h"
 #include "report/stored/vintage.h"
+#include "scenario/own/time_metrics.h"
 
 SimTime row_deadline(const Samples *samples, RowId row)
 {
@@ -16,8 +17,13 @@ SimTime row_deadline(const Samples *samples, RowId row)
 const char *ratio_with_late(const Samples *samples, const char *ratio)
 {
     const char *base = metric_text(measure_find(ratio), METRIC_WITH_LATE);
-    const char *name = base && measure_is_built_in(base) ? measure_of_same_part(base, ratio) : NULL;
+    const char *name = base && *base && measure_is_built_in(base) ? measure_of_same_part(base, ratio) : NULL;
     return name && samples_find(samples->metrics, name) >= 0 ? name : ratio;
+}
+
+bool counts_late_copies(const char *ratio)
+{
+    return time_metric_find(ratio) || g_strcmp0(metric_text(measure_find(ratio), METRIC_WITH_LATE), "") == 0;
 }
 
 void late_copies_complete(Samples *samples)

@@ -12,6 +12,9 @@ SimTime row_deadline(const Samples *samples, RowId row);
  * the count `deliveries`. */
 const char *ratio_with_late(const Samples *samples, const char *ratio);
 
+/* True for a delivery ratio that ignores the deadline: arrival_ratio and its like, and within(). */
+bool counts_late_copies(const char *ratio);
+
 /* If some rows have such a metric, gives the others their delivery ratio under its name. */
 void late_copies_complete(Samples *samples);
 

@@ -62,8 +62,13 @@ bool time_lacks_end(const char *metric, RunsOfRow runs)
 
 static bool ratio_has_misses(const char *metric, RunsOfRow runs)
 {
+    /* A copy that is pending after its deadline cannot raise a ratio in time. */
+    if (value_of(runs, "pending_in_time") == 0 && !counts_late_copies(metric))
+        return false;
+
+    const char *whole = counts_late_copies(metric) ? ratio_with_late(runs.samples, "delivery_ratio") : "delivery_ratio";
     return is_delivery_ratio(metric) && !g_str_has_prefix(metric, HEADLINE_BEFORE) && value_of(runs, metric) < 1 &&
-           !(value_of(runs, "delivery_ratio") == 1);
+           !(value_of(runs, whole) == 1);
 }
 
 /* True if most runs have a saturated link or processor that falls behind, and none whose queue is full. */
