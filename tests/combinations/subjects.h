@@ -6,6 +6,8 @@
 #define WORKLOAD_BURSTS \
     "workload.w.publications=5;workload.w.interval=10 ms;workload.w.burst=2;workload.w.burst-every=1 s"
 #define PRODUCER_BURSTS "producer.p.count=5;producer.p.arrivals=10 ms;producer.p.burst=2;producer.p.burst-every=1 s"
+#define LARGE_CALLS "rpc.a.transport=stream;rpc-client.x.request-size=100 kB;rpc-client.x.reply-size=100 kB;"
+#define LARGE_ECHOES "socket-server.a.answer=echo;socket-client.x.send=3 * 100 kB;socket-client.x.think-time=2 s;"
 
 /* Settings without which a key acts too rarely to be found by chance: the end of the test's path, and the settings. */
 static const char *const hints[][2] = {
@@ -54,6 +56,12 @@ static const char *const hints[][2] = {
     { "rpc-client/retry-token-ratio", "rpc.a.service-time=exponential(300 ms);rpc-client.x.calls=20;"
                                       "rpc-client.x.max-attempts=3;rpc-client.x.attempt-timeout=300 ms;"
                                       "rpc-client.x.retry-tokens=4" },
+    { "rpc/idle", LARGE_CALLS "rpc.a.congestion=cubic" },
+    { "rpc-client/idle", LARGE_CALLS "rpc-client.x.congestion=cubic" },
+    { "socket-client/idle", LARGE_ECHOES "socket-client.x.congestion=cubic" },
+    { "socket-server/idle", LARGE_ECHOES "socket-server.a.congestion=cubic" },
+    { "zmq/idle", "zmq.a.congestion=cubic;zmq.b.congestion=cubic;producer.p.size=100 kB;producer.p.count=3;"
+                  "producer.p.arrivals=2 s" },
     { "rpc-client/priority", "rpc.a.discipline=priority" },
     { "broker/store-latency", "producer.p.persistent=yes;producer.p.confirm=yes" },
 };
