@@ -45,6 +45,14 @@ void connections_choose_shortcuts(World *world)
         all->foresight.places = world_new(world, uint16_t, world->nodes);
 }
 
+void flow_foresight_init(const World *world, Flow *flow)
+{
+    const Hop *hop = &flow->hop;
+    *flow->foresight = (FlowForesight){ .ack_latency = -1 };
+    if (isinf(access_rate(world, STAGE_DOWNLOAD, hop->to)))
+        flow->foresight->ack_latency = MIN(world_latency(world, hop->to, hop->from), SIM_NEVER / 4);
+}
+
 /* ---- catching up ---- */
 
 static Signal ack_signal(const Flow *flow, const ForeseenAck *ack)
@@ -80,9 +88,9 @@ static void ack_plan(World *world, const Flow *flow, const ForeseenAck *ack)
 
 void flow_plan_acks(World *world, Flow *flow)
 {
-    while (flow->acks) {
-        ack_plan(world, flow, flow->acks);
-        flow->last_announced = flow->acks->due - flow->ack_latency;
+    while (flow_has_acks(world, flow)) {
+        ack_plan(world, flow, flow->foresight->acks);
+        flow->foresight->last_announced = flow->foresight->acks->due - flow->foresight->ack_latency;
         flow_drop_ack(world, flow);
     }
 }
@@ -104,7 +112,7 @@ static void peer_end_foresight(World *world, LinkPeer *peer, SimTime idle_since)
 
 void peer_catch_up(World *world, LinkPeer *peer)
 {
-    if (peer && peer->sends && peer->out->acks)
+    if (peer && peer->sends && flow_has_acks(world, peer->out))
         peer_end_foresight(world, peer, flow_catch_up(world, peer->out));
 }
 
@@ -114,7 +122,7 @@ void connections_catch_up(World *world)
     for (NodeId v = 0; all && all->foresight.ack_count && v < world->nodes; v++) {
         const Host *host = &all->hosts[v];
         for (LinkPeer *peer = host->peers; peer && peer < host->peers + host->count; peer++)
-            if (peer->sends && peer->out->acks)
+            if (peer->sends && peer->out->foresight->acks)
                 peer_end_foresight(world, peer, flow_apply_acks(world, peer->out, true));
     }
 }
@@ -155,7 +163,7 @@ ALWAYS_INLINE bool connection_pass(World *world, const Hop *hop, uint32_t body)
         return false;
 
     Flow *flow = flow_find(world, hop->from, hop->to, peer_place_guess(world, hop));
-    bool is_open = flow && flow->acks && flow->window.size >= WINDOW_MOST && flow->in_flight <= WINDOW_FIRST;
+    bool is_open = flow && flow->foresight->acks && flow->window.size >= WINDOW_MOST && flow->in_flight <= WINDOW_FIRST;
     if (!is_open || world->connections->hosts[hop->from].waiting)
         return false;
 
