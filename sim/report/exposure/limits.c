@@ -36,8 +36,10 @@ bool deadline_is_far(const RunSet *runs)
     if (!isfinite(deadline))
         return true;
 
-    /* A copy after a restart has no latency.  Results without late_ratio do not tell late copies from lost ones. */
-    bool has_late = runs_total(runs, "delivery_ratio").mean < 1 && runs_total(runs, "late_ratio").max != 0;
+    /* A copy after a restart has no latency.  Without late_ratio, surplus first copies show that some may be late. */
+    SampleSums late = runs_total(runs, "late_ratio");
+    bool has_surplus = runs_total(runs, "redundancy").denominator > runs_total(runs, "deliveries").value;
+    bool has_late = runs_total(runs, "delivery_ratio").mean < 1 && (late.count ? late.max > 0 : has_surplus);
     return !has_late && deadline >= SAFETY_FACTOR * runs_total(runs, "latency_max_ms").max * SIM_MS;
 }
 
