@@ -84,7 +84,8 @@ for overlay, pairs, unlinked in (("[overlay] kind = ring; nodes = 8", 28, 20), (
          scenario(f"{overlay}; extra-links = {unlinked + 1}"))
 
 # 1 kB needs 8 s on each link.  Node 1 is down, so only the extra link is used.
-SLOW = FILE + "[network] link-bandwidth = 1 kbit/s; [workload w] publications = 1; [failure f] kind = crash; nodes = 1; "
+SLOW = FILE + "[network] link-bandwidth = 1 kbit/s; [workload w] publications = 1; "
+SLOW += "[failure f] kind = crash; nodes = 1; "
 expect("a new link has the bandwidth of all links", SLOW, latency_max_ms=8000 + 40, link_messages=3)
 expect("and their loss", FILE + "[network] loss = 100 %", delivery_ratio=0)
 says(0, "link-bandwidth", "why finds that limit", "why", scenario(SLOW + "[scenario] deadline = 1 s"), "-j1")

@@ -74,9 +74,15 @@ def failback():
         equal([senders(returning, 19)[client] for client in (4, 7)], [2, 2], "clients return to their first broker")
         equal(received(returning, 4), received(staying, 4), "and miss nothing by that")
 
+    # Broker 2 serves the group's only member, so the others learn anew that it needs the publications.
+    group = "[group g] members = 0, 4; [workload w] group = g; interval = 5 ms; publications = 3000"
+    rows = rows_of(DEFAULT + "failback = 2 s; " + group + crash(2, more="recover-after = 6 s"))
+    equal([number for number in received(rows, 4) if number >= 2000], list(range(2000, 3000)), "also in a group")
+    equal(senders(rows, 2999)[4], 2, "whose member has returned")
+
     equal(senders(rows_of(THREE + "failback = 2 s; [workload w] publications = 20" + crash(2)), 19)[4], 1,
           "a client keeps its substitute while that broker is down")
-    equal(rows_of(THREE + "failback = 2 s")(SIMULATED), rows_of(THREE)(SIMULATED), "without a failure, it costs nothing")
+    equal(rows_of(THREE + "failback = 2 s")(SIMULATED), rows_of(THREE)(SIMULATED), "it is free without a failure")
 
 
 def restarted_broker():
