@@ -23,6 +23,7 @@ for metric in ("latency_p99_ms[group.g]", "within(1 s)[workload.x]", "hops_mean[
 
 for keys, metric in (("", "delivery_ratio[workload.w]"), ("[link 0-1] loss = 1 %", "link_messages[link.0-1]"),
                      ("[variant a]; [variant b] scenario.deadline = 1 s", "late_ratio"),
+                     ("[scenario] deadline = 1 s; run-on = sockets", "late_ratio"),
                      ("[case a]; [case b] workload.x.kind = publish", "delivery_ratio[workload.x]"),
                      ("[group g] members = 0..1; [workload w] group = g", "delivery_ratio[group.g]")):
     says(0, "", f"one row with {metric} is enough", "check", file(keys, PLACES[0], metric))

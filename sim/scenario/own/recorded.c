@@ -180,7 +180,7 @@ void recorded_check_named(const Plan *plan, Faults *faults)
     for (Scenario **scenario = plan->scenarios; *scenario; scenario++) {
         measured.guarantees |= (*scenario)->record.guarantees;
         measured.shape |= (*scenario)->record.shape;
-        measured.late |= (*scenario)->settings.deadline >= 0 && (*scenario)->settings.run_on != RUN_ON_SOCKETS;
+        measured.late |= (*scenario)->settings.deadline >= 0;
         measured.repeats |= scenario_protocol(*scenario)->repeats;
     }
 
