@@ -3,6 +3,7 @@
 #include <math.h>
 
 #include "report/stored/headline.h"
+#include "report/stored/late_copies.h"
 #include "report/stored/latencies.h"
 #include "report/summary/cell_text.h"
 #include "report/summary/differences_private.h"
@@ -73,7 +74,7 @@ static void add_shares(Table *table, const InTime *in_time, RowId row)
         return;
     }
 
-    bool is_lower_bound = cell_judge(samples, row, in_time->ratio).estimate.cut;
+    bool is_lower_bound = cell_judge(samples, row, ratio_with_late(samples, in_time->ratio)).estimate.cut;
     for (guint i = 0; i < in_time->limits->len; i++) {
         double share = in_time_share(in_time, row, g_array_index(in_time->limits, SimTime, i));
         if (isnan(share)) {
