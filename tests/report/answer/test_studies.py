@@ -311,7 +311,8 @@ def conditions():
     check("Unequal" not in lines_of(by_hand("[variant a] [variant b] overlay.nodes = 4")), "unless that is asked")
     meshes = "[overlay] nodes = 12; [variant a] overlay.kind = hyparview; [variant b] overlay.kind = ring; "
     has(lines_of(by_hand(meshes))["Unequal"], "in the transport.$", "an overlay brings its own connections")
-    check("Unequal" not in lines_of(by_hand(meshes + "protocol.over = connection")), "which the other can have too")
+    has(lines_of(by_hand(meshes + "protocol.over = connection"))["Unequal"], "headers", "but not their headers")
+    check("Unequal" not in lines_of(by_hand(meshes + "[protocol] over = connection")), "both can have the same")
 
     answer = by_hand("[failure f] kind = crash; count = 1; " + RING + "failure.g.kind = crash; "
                      "failure.g.count = 1; [overlay] nodes = 9")

@@ -36,7 +36,9 @@ def counted_shares(rows: Callable, run_id: int, limits: list[float]) -> list[flo
     for second in range(10):
         states = {node: kind for time, node, kind in changes if time <= second}
         receivers = {node for node in range(1, 40) if states.get(node) != "down"}
-        arrivals = rows("SELECT node, delivered_s FROM delivery WHERE run = ? AND published_s = ?", run_id, second)
+        arrivals = rows("SELECT node, delivered_s FROM delivery WHERE run = ?1 AND published_s = ?2 UNION ALL "
+                        "SELECT node, delivered_s FROM arrival WHERE run = ?1 AND published_s = ?2 AND reason = 'late'",
+                        run_id, second)
         latencies += [1000 * (time - second) for node, time in arrivals
                       if node in receivers and not went_down(node, second, time)]
         expected += len(receivers)
