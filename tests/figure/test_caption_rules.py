@@ -1,8 +1,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A caption leaves the variants to the set-up, uses the user's labels, gives the size of the failure, and repeats nothing."""
+"""A caption leaves the variants to the set-up, uses the user's labels, gives the size of the failure, and repeats
+nothing."""
 import shutil
 import sys
-from pathlib import Path
 
 from drawn import caption, data, layout, texts
 from lab import check, end, equal, run, text, write

@@ -103,7 +103,7 @@ static void state(Doubts *doubts, Document *document, const char *remedy)
     guint orders = count_orders(doubts);
     g_autoptr(GString) text = g_string_new("");
     if (orders > MAX_ORDERS)
-        g_string_printf(text, "%u of the orders above", orders);
+        g_string_printf(text, "which variant is ahead, in %u comparisons above", orders);
 
     for (guint i = 0; i < doubts->list->len; i++) {
         Doubted *doubted = &g_array_index(doubts->list, Doubted, i);

@@ -10,8 +10,8 @@ from document_reader import markdown_tables, terminal_rows
 from lab import check, end, equal, text
 from screen_reader import rows_of, words
 
-# Node 1 of a binary tree crashes at 19.5 s, and cuts off 2 of the 5 receivers that remain.  It restarts only in "healed",
-# which then has 10 of its 60 publications with these misses.
+# Node 1 of a binary tree crashes at 19.5 s, and cuts off 2 of the 5 receivers that remain.  It restarts only in
+# "healed", which then has 10 of its 60 publications with these misses.
 TREE = ("[scenario] replications = 5; [network] latency = uniform(5 ms, 15 ms); [overlay] kind = kary-tree; arity = 2; "
         "nodes = 7; [protocol] kind = tree; [workload w] publications = 60; interval = 1 s; "
         "[failure f] kind = crash; nodes = 1; at = 19.5 s; ")
@@ -56,7 +56,8 @@ def details():
 
     long = DESIGNS + "label = a tree whose inner node restarts after ten seconds; "
     usual, compared = screens(TREE + long + "[sweep] overlay.nodes = 7, 15; workload.w.size = 1 kB, 20 kB")
-    check(not is_split(usual) and not is_split(compared), "long names and two swept keys leave it whole", usual + compared)
+    check(not is_split(usual) and not is_split(compared), "long names and two swept keys leave it whole",
+          usual + compared)
 
 
 def answer_under_loss():
@@ -75,7 +76,7 @@ def many_doubts():
     _, screen = screens("[scenario] replications = 5; [network] latency = uniform(5 ms, 90 ms); loss = 20 %; "
                         "[overlay] kind = random-regular; degree = 3; nodes = 12; " +
                         "".join(f"[variant v{i}] network.loss = {20 + i / 2} %; " for i in range(6)))
-    check(re.search(r"Not proven: \d+ of the orders", screen) and "the order of" not in words(screen),
+    check(re.search(r"Not proven: .*, in \d+ comparisons", screen) and "the order of" not in words(screen),
           "many doubtful orders are only counted", screen)
 
 
@@ -95,7 +96,8 @@ def paper():
     check(max(len(heading.split()) for heading in headings) <= 8, "a heading has at most eight words", headings)
     check("| **crash** |" in markdown and re.search(r"\| [\d.]+\S* \(\S+ to \S+\) \|", markdown),
           "cases are headings, and a value shares its cell with the interval", markdown)
-    equal([row[0] for row in markdown_tables(markdown)[0].rows], ["crash"] * 2 + ["calm"] * 2, "each row keeps its case")
+    equal([row[0] for row in markdown_tables(markdown)[0].rows], ["crash"] * 2 + ["calm"] * 2,
+          "each row keeps its case")
     check(re.match(r"\*\*Delivery ratio, latency p99 and hops", markdown), "the caption names the metrics", markdown)
 
     drawn = [line.split("\t") for line in Path("out/plots/data/summary.tsv").read_text("utf-8").splitlines()]
@@ -108,7 +110,8 @@ def paper():
         Path("paper.tex").write_text(r"\documentclass{article}\textwidth84mm\def\resizebox#1#2#3{\errmessage{scaled}}"
                                      r"\begin{document}\input{out/plots/summary.table}\end{document}")
         done = subprocess.run(["pdflatex", "-interaction=nonstopmode", "paper.tex"], capture_output=True, check=False)
-        check(done.returncode == 0 and b"Overfull \\hbox" not in done.stdout, "it fits 84 mm without scaling", done.stdout)
+        check(done.returncode == 0 and b"Overfull \\hbox" not in done.stdout,
+              "it fits 84 mm without scaling", done.stdout)
 
     screens(TREE + DESIGNS + cases + "[scenario] answer = interruption_ms")
     text("plot", "out")
@@ -124,11 +127,12 @@ def other_studies():
     Path("d.ini").write_text(detector)
     for command in "run", "compare":
         headings = markdown_tables(text(command, "d.ini", "--format", "md"))[-1].headings
-        check(any("maximum detection" in heading for heading in headings), f"`{command}` has the last detection", headings)
+        check(any("maximum detection" in heading for heading in headings),
+              f"`{command}` has the last detection", headings)
 
     # The slow subscriber has received only a few of the 100 messages when the run ends.
-    Path("z.ini").write_text("""[scenario]; duration = 3 s; replications = 2; [network]; latency = 1 ms; [overlay]; nodes = 3;
-        [process feed]; node = 0; [process left]; node = 1; [process right]; node = 2;
+    Path("z.ini").write_text("""[scenario]; duration = 3 s; replications = 2; [network]; latency = 1 ms;
+        [overlay]; nodes = 3; [process feed]; node = 0; [process left]; node = 1; [process right]; node = 2;
         [zmq out]; processes = feed; type = PUB; bind = feed.out; [zmq in]; processes = left, right; type = SUB;
         connect = feed.out; [producer ticks]; processes = feed; to = out; start = 1 s; arrivals = 5 ms; count = 100;
         [consumer hare]; processes = left; from = in; [consumer snail]; processes = right; from = in;
