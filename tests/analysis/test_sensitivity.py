@@ -192,8 +192,9 @@ says(2, "on sockets", "a run on sockets", "sensitivity", plain, "--set", "scenar
 
 # ---- a failure in mid-stream ----
 
-event = write("event.ini", NETWORK + "[overlay]\nnodes = 12\n[workload news]\nkind = publish\n[failure f]\nkind = crash\n"
-              "nodes = 1\nat = 10 s\n[variant tree]\noverlay.kind = kary-tree\noverlay.arity = 3\nprotocol.kind = tree\n"
+event = write("event.ini", NETWORK + "[overlay]\nnodes = 12\n[workload news]\nkind = publish\n"
+              "[failure f]\nkind = crash\nnodes = 1\nat = 10 s\n"
+              "[variant tree]\noverlay.kind = kary-tree\noverlay.arity = 3\nprotocol.kind = tree\n"
               "[variant ring]\noverlay.kind = ring\nprotocol.kind = flood\n")
 answer = ask("sensitivity", event, "-o", "event")
 equal((answer["metric"], [one["value"] for one in answer["variants"]]), ("delivery_ratio_worst", [0.7, 1]),

@@ -85,13 +85,15 @@ def check_study(seed):
               f"{about}{plain.cells()}\n{timed.cells()}")
 
     arrivals = [name for name in timed.summary if name.startswith(("arrival_ratio", "first_copies"))]
-    lab.check(arrivals and all(timed.mean(name) == plain.mean(name.replace("arrival", "delivery").replace("first_copies", "deliveries")) for name in arrivals),
+    without = [name.replace("arrival", "delivery").replace("first_copies", "deliveries") for name in arrivals]
+    lab.check(arrivals and list(map(timed.mean, arrivals)) == list(map(plain.mean, without)),
               f"study {seed}: with the late copies, each ratio is that without a deadline", about)
 
     # The histogram knows a time to 1 %, so within() can err by the deliveries that lie so near the limit.
     if not has_restarts:
         rows = lab.query("out")
-        near = rows("SELECT TOTAL(count) FROM histogram WHERE name = 'latency' AND low <= ?1 AND ?1 < high", deadline * 1e6)
+        near = rows("SELECT TOTAL(count) FROM histogram WHERE name = 'latency' AND low <= ?1 AND ?1 < high",
+                    deadline * 1e6)
         fewest = rows("SELECT MIN(denominator) FROM metric WHERE name = 'delivery_ratio'")
         error = abs(timed.mean("delivery_ratio") - plain.mean(f"within({deadline} ms)"))
         lab.check(error <= near[0][0] / fewest[0][0] + 1e-12, f"study {seed}: the ratio is within() without a deadline",
@@ -101,8 +103,8 @@ def check_study(seed):
 
 def pending_copies():
     """In a chain, the last of four receivers gets its copy after 4 s."""
-    lab.write("s.ini", "[scenario]\nreplications = 1\ndrain = 2.5 s\n[network]\nlatency = 1 s\n[overlay]\nkind = chain\n"
-              "nodes = 5\n[protocol]\nkind = tree\n[workload w]\nkind = publish\npublications = 1\n")
+    lab.write("s.ini", "[scenario]\nreplications = 1\ndrain = 2.5 s\n[network]\nlatency = 1 s\n[overlay]\n"
+              "kind = chain\nnodes = 5\n[protocol]\nkind = tree\n[workload w]\nkind = publish\npublications = 1\n")
     for deadline, bounds in ("2.5 s", 3), ("2.6 s", 4):
         screen = lab.text("run", "s.ini", "-o", "out", "--fresh", "--set", f"scenario.deadline={deadline}", "--metric",
                           "delivery_ratio,arrival_ratio,within(3 s),latency_max_ms")

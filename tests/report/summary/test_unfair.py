@@ -178,10 +178,10 @@ def network_keys():
 
 
 def headers():
-    rivals = ("[overlay] kind = hyparview; nodes = 10; [workload w] publications = 2; [variant a] protocol.kind = flood; "
-              "[variant b] protocol.kind = plumtree; ")
+    rivals = ("[overlay] kind = hyparview; nodes = 10; [workload w] publications = 2; "
+              "[variant a] protocol.kind = flood; [variant b] protocol.kind = plumtree; ")
     shown = screen(rivals + "protocol.over = connection", command="compare")
-    check(re.search(r" a .*without the headers that over = connection adds.* b ", shown), "the set-up names headers", shown)
+    check(re.search(r" a .*without the headers that over = connection adds.* b ", shown), "the set-up says it", shown)
     check(re.search(r"Unequal.*headers.*over", shown), "and so does the answer", shown)
     for keys in "", "[protocol] over = connection":
         check("headers" not in screen(rivals + keys, command="compare"), f"but not if all rows are alike: {keys}")
