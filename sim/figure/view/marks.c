@@ -4,6 +4,7 @@
 
 #include "figure/view/view.h"
 #include "report/goal/condition.h"
+#include "report/goal/time_goal.h"
 #include "report/stored/headline.h"
 #include "report/stored/settings.h"
 #include "scenario/ini.h"
@@ -92,6 +93,17 @@ static void add_deadline(const GuideBuilder *marking)
                                    .about = "Later copies are misses for the delivery ratio." });
 }
 
+/* True if misses decide a goal on a percentile, so that some time lies on the wrong side of its line. */
+static bool time_contradicts_verdict(const Expect *goal, const Samples *samples)
+{
+    FOR_ROWS (row, samples) {
+        GoalCondition condition = expectation_in_row(goal, samples, row);
+        if (condition.is_of_share && condition_needs_share(goal, &condition))
+            return true;
+    }
+    return false;
+}
+
 /* Reads an [expect] that judges the metric against a bound, for all variants and sweep points. */
 static bool read_goal(const GuideBuilder *marking, const Section *section, const char *metric, FrameGuide *guide)
 {
@@ -120,6 +132,10 @@ static bool read_goal(const GuideBuilder *marking, const Section *section, const
             goal.period = PERIOD_WHOLE_STREAM;
         if (g_strcmp0(op, bounds[i].name) != 0 || g_strcmp0(goal_judged_metric(&goal, marking->samples), metric) != 0)
             continue;
+
+        goal.value = unit == UNIT_TIME ? value / SIM_MS : value;
+        if (goal_limits_percentile(&goal) && time_contradicts_verdict(&goal, marking->samples))
+            return false;
 
         g_autofree char *number = unit == UNIT_NONE ? measure_value(metric, value) : g_strdup(text);
         g_autofree char *bound = g_strconcat(bounds[i].words, number, NULL);

@@ -375,10 +375,12 @@ static bool is_worse(const Expect *goal, const GoalCondition *one, const GoalCon
     if (one->is_of_cases != other->is_of_cases)
         return other->is_of_cases;
 
-    /* A share says by how much a goal is missed, and tells equal times apart. */
+    /* A share says by how much a goal is missed.  It tells equal times apart, and they tell equal shares apart. */
     bool are_equal = one->observed.value == other->observed.value;
-    if ((!one->holds || are_equal) && (one->is_of_share || one->is_of_cases))
-        return exceeds(other->judged.value, one->judged.value);
+    bool is_lower = exceeds(other->judged.value, one->judged.value);
+    bool shares_differ = is_lower || exceeds(one->judged.value, other->judged.value);
+    if ((!one->holds || are_equal) && (one->is_of_share || one->is_of_cases) && shares_differ)
+        return is_lower;
     if (measure_better(goal->metric) == BETTER_HIGHER)
         return exceeds(other->observed.value, one->observed.value);
     return exceeds(one->observed.value, other->observed.value);

@@ -204,7 +204,7 @@ static bool is_worse(const Expect *goal, const GoalCondition *one, const GoalCon
     double value = one->observed.value, than = other->observed.value;
     if (isnan(value) || isnan(than))
         return !isnan(than);
-    if (!one->holds && one->is_of_share && other->is_of_share)
+    if (!one->holds && one->is_of_share && other->is_of_share && one->judged.value != other->judged.value)
         return one->judged.value < other->judged.value;
     return measure_better(goal->metric) == BETTER_HIGHER ? value < than : value > than;
 }

@@ -95,26 +95,39 @@ static Doubt doubt_of(const Expect *expect, const Samples *samples, const GoalCo
     return runs_for_time(expect, samples, row) > 0 ? DOUBT_SLOW_RUN : DOUBT_NONE;
 }
 
-/* Only the miss of a limit on one side can be proven. */
-static void judge_miss(Verdict *verdict, const Samples *samples)
+/* What a value must meet to miss the goal; for a range, on the side of `value`. */
+static Expect opposite_of(const Expect *goal, double value)
 {
-    static const int opposites[] = {
+    static const ExpectOp opposites[] = {
         [EXPECT_LT] = EXPECT_GE, [EXPECT_LE] = EXPECT_GT, [EXPECT_GT] = EXPECT_LE, [EXPECT_GE] = EXPECT_LT
     };
+    Expect miss = *goal;
+    if (goal->op == EXPECT_EQ || goal->op == EXPECT_WITHIN) {
+        bool is_below = value < goal_least(goal);
+        miss.op = is_below ? EXPECT_LT : EXPECT_GT;
+        miss.value = is_below ? goal_least(goal) : goal_most(goal);
+    } else {
+        miss.op = opposites[goal->op];
+    }
+    return miss;
+}
+
+/* Runs cannot prove that two values are equal. */
+static void judge_miss(Verdict *verdict, const Samples *samples)
+{
     const Expect *limit = verdict->expect, *goal = &verdict->deciding.goal;
-    if (limit->op < EXPECT_LT || limit->op > EXPECT_GE || limit->against)
+    if (limit->op == EXPECT_NE)
         return;
 
-    Expect miss = *goal;
-    miss.op = opposites[goal->op];
     RowId row = verdict->deciding.row;
     const Estimate *observed = &verdict->deciding.judged;
+    Expect miss = opposite_of(goal, observed->value);
 
     /* One run with a miss refutes an exact goal, and one period without an end any upper limit. */
-    bool is_refuted =
-        goal_is_exact(goal) || expectation_holds(goal, observed->value) || goal_interval_meets(&miss, observed);
+    bool is_refuted = goal_is_exact(goal) || (!goal->against && expectation_holds(goal, observed->value)) ||
+                      goal_interval_meets(&miss, observed);
     if (observed->count < 2)
-        is_refuted = observed->exact || is_deterministic(limit, samples, row);
+        is_refuted = observed->exact || (!goal->against && is_deterministic(limit, samples, row));
 
     verdict->rests_on_bound = expectation_rests_on_bound(&miss, samples, row);
     verdict->is_proven = is_refuted && !verdict->rests_on_bound;

@@ -156,6 +156,34 @@ def table():
     check("68.4 % in time" in " ".join(said.split()), "a cell has the share if its time would contradict the verdict", said)
 
 
+def equal_shares():
+    slow = ("[workload w] publications = 40; [failure s] kind = slow; nodes = 1; at = 9.5 s; until = 19.5 s; "
+            "delay = 100 ms; [case mild]; [case hard] failure.s.delay = 900 ms; ")
+    cell, = found(slow, "latency_p50_ms; le; 5 ms")[0]["cells"]
+    equal((round(cell["value"]), cell["of_window"]), (910, True),
+          "if nothing is in time anywhere, a cell has the time of the worst window and case")
+
+
+def certain_misses():
+    for goal in "latency_mean_ms; within; 1 .. 5 ms", "latency_mean_ms; within; 50 .. 90 ms", "hops_max; eq; 1":
+        said = banyan("run", study("", "delivery_ratio; ge; 90 %", goal), "-o", "out", "-j", 1).stdout
+        check("missed" in said and "missed?" not in said, f"without chance, no further run can meet {goal}", said)
+
+    noisy = "[scenario] replications = 3; [network] latency = uniform(1 ms, 100 ms); "
+    mean = found(noisy, "latency_mean_ms; le; 1 s")[0]["observed"]
+    said = banyan("run", study(noisy, f"latency_mean_ms; within; 1 .. {mean - 1:.0f} ms"), "-o", "out", "-j", 1).stdout
+    check("missed?" in said, "but more runs can meet a range that the interval reaches", said)
+
+
+def lines():
+    for victim, has_line in (39, True), (1, False):
+        keys = CRASH + f"nodes = {victim}; at = 9.5 s; [workload w] publications = 30; [variant a]; [variant b]"
+        found(keys, "latency_p99_ms; le; 40 ms")
+        banyan("plot", "out", "--metric", "latency_worst_p99_ms", "-o", f"figures{victim}")
+        caption = "".join(file.read_text() for file in Path(f"figures{victim}").glob("metric-*.caption.md"))
+        equal("Goal" in caption, has_line, "a figure has the line of a goal only if its times agree with the verdicts")
+
+
 def earlier_results():
     for version, goal, lacking in (("2.1.0", "delivery_ratio; ge; 95 %", "worst_window_s"),
                                    ("2.2.0", "latency_p90_ms; le; 1 s", "latency_worst_mean_ms")):
@@ -176,5 +204,8 @@ cases()
 no_receiver()
 periods()
 table()
+equal_shares()
+certain_misses()
+lines()
 earlier_results()
 end()

@@ -24,6 +24,9 @@ def all_nodes_crash():
     equal(done.stderr, "", "more runs cannot find a worse crash")
     check("No receiver was up" in banyan("why", "out", "-j", 1).stdout, "why says so, although nothing was missed")
 
+    unstored = " ".join(banyan("why", scenario(CRASH + "fraction = 100 %"), "-j", 1).stdout.split())
+    check("no receiver was up for 6 of 10 publications" in unstored, "also without stored results", unstored)
+
 
 def node_set_crashes():
     document = shown("nodes = 2; recover-after = 2 s").stdout
