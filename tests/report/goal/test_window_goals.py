@@ -153,7 +153,8 @@ def table():
           "and the verdict on all covers a goal with `against`")
 
     said = banyan("run", study(CRASH, "latency_p99_ms; le; 1 s"), "-o", "out", "-j", 1).stdout
-    check("68.4 % in time" in " ".join(said.split()), "a cell has the share if its time would contradict the verdict", said)
+    check("68.4 % in time" in " ".join(said.split()),
+          "a cell has the share if its time would contradict the verdict", said)
 
 
 def equal_shares():
@@ -171,7 +172,8 @@ def certain_misses():
 
     noisy = "[scenario] replications = 3; [network] latency = uniform(1 ms, 100 ms); "
     mean = found(noisy, "latency_mean_ms; le; 1 s")[0]["observed"]
-    said = banyan("run", study(noisy, f"latency_mean_ms; within; 1 .. {mean - 1:.0f} ms"), "-o", "out", "-j", 1).stdout
+    near = study(noisy, f"latency_mean_ms; within; 1 .. {mean - 1:.0f} ms")
+    said = banyan("run", near, "-o", "out", "-j", 1).stdout
     check("missed?" in said, "but more runs can meet a range that the interval reaches", said)
 
 
