@@ -8,7 +8,7 @@ from document_reader import detailed_tables, Table, is_in_time, latex_rows, mark
 from lab import ask, check, end, equal, run, text
 
 # From the sixth publication on, the receivers of the chain 0-1-2-3-4 are 1, 2 and 4.  Node 4 gets nothing.
-# These five publications are the worst window.
+# So these five reach at most two thirds.  Within 10 and 20 ms, the first five are worse: they reach a quarter and half.
 CRASH = "[scenario] worst-window = 5 s; [overlay] nodes = 5; [failure f] kind = crash; nodes = 3; at = 4.5 s; "
 CHAIN_AND_STAR = "[variant chain]; [variant star] overlay.kind = star; network.latency = 25 ms; "
 BASELINE = "(baseline)"
@@ -38,7 +38,7 @@ def verdicts() -> list[str]:
 
 def constant_latencies() -> None:
     study(CRASH + CHAIN_AND_STAR)
-    chain, star = "chain 33.3 33.3 33.3 66.7 66.7", "star 0.0 0.0 0.0 0.0 100.0"
+    chain, star = "chain 50.0 50.0 66.7", "star 0.0 100.0 100.0"
     verdict = "chain up to 20 ms, then star"
     equal(lines(), [f"{chain} {BASELINE}", f"{star} {verdict}"], "a delivery at the limit is in time")
     equal(lines("--against", "star"), [f"{star} {BASELINE}", f"{chain} {verdict}"], "another baseline")
@@ -52,8 +52,8 @@ def constant_latencies() -> None:
     check("compare-latency-worst-p99-ms}" in latex and "compare-2}" in latex, "and the labels of the latency", latex)
 
     found = exported()
-    equal((found["metric"], found["limits_ms"]), ("delivery_ratio_worst", [10, 12, 15, 20, 25]), "the limits in JSON")
-    wanted = {"variant": "star", "against": "chain", "point": {}, "point_against": {}, "shares": [0, 0, 0, 0, 1],
+    equal((found["metric"], found["limits_ms"]), ("delivery_ratio_worst", [20, 25, 30]), "the limits in JSON")
+    wanted = {"variant": "star", "against": "chain", "point": {}, "point_against": {}, "shares": [0, 1, 1],
               "verdict": "worse_then_better", "up_to_ms": 20}
     equal(found["rows"][1], wanted, "a row in JSON")
 
@@ -108,14 +108,14 @@ def erasure_codes() -> None:
     packets after 50 ms: node 1 gets the second at 30 ms, and forwards it at once."""
     study(CRASH + "[network] upload = 400 kbit/s; [variant whole]; "
           "[variant coded] workload.w.packets = 3; workload.w.needed = 2")
-    equal(lines(), [f"whole 33.3 33.3 33.3 66.7 {BASELINE}", "coded 33.3 33.3 66.7 66.7 coded"],
+    equal(lines(), [f"whole 25.0 50.0 50.0 66.7 {BASELINE}", "coded 50.0 50.0 66.7 66.7 coded"],
           "a coded publication counts once, when it can be decoded")
 
 
 def no_deliveries() -> None:
     study(CRASH + "[variant relay]; [variant all] failure.f.nodes = 1..4; failure.f.at = 0 s")
-    equal(lines()[1], "all no receiver - - - not comparable", "a row without receivers has the words of the ratio")
-    equal(exported()["rows"][1]["shares"], [None] * 4, "and no shares")
+    equal(lines()[1], "all no receiver - - not comparable", "a row without receivers has the words of the ratio")
+    equal(exported()["rows"][1]["shares"], [None] * 3, "and no shares")
 
     study(CRASH + "[scenario] worst-window = 2 s; [variant relay]; [variant all] failure.f.nodes = 1..4")
     shown = text("compare", "out", "--format", "markdown")
@@ -143,12 +143,12 @@ def unequal_periods() -> None:
 
 def sweeps() -> None:
     study(CRASH + "[sweep] network.latency = 10 ms, 15 ms")
-    fast, slow = "10 ms 33.3 33.3 66.7 66.7", "15 ms 0.0 33.3 33.3 66.7"
+    fast, slow = "10 ms 50.0 50.0 66.7 66.7 66.7", "15 ms 25.0 25.0 50.0 50.0 66.7"
     equal(lines(), [f"{fast} {BASELINE}", f"{slow} 10 ms"], "a sweep without variants")
     equal(lines("--against", "15 ms"), [f"{slow} {BASELINE}", f"{fast} 10 ms"], "against its second value")
 
     study(CRASH + "[sweep] network.latency = 10 ms, 15 ms; overlay.nodes = 5, 6")
-    equal(lines()[2:], [f"6 10 ms 25.0 25.0 50.0 50.0 {BASELINE}", "6 15 ms 0.0 25.0 25.0 50.0 10 ms"],
+    equal(lines()[2:], [f"6 10 ms 40.0 40.0 50.0 50.0 50.0 {BASELINE}", "6 15 ms 20.0 20.0 40.0 40.0 50.0 10 ms"],
           "each value of a second key has its own baseline")
 
 
