@@ -42,7 +42,8 @@ def lowest_share(publications, limit):
 
 def equals_oracle(draw, number):
     harm = draw.choice(["kind = partition", "kind = slow; delay = 300 ms", "kind = pause"])
-    keys = (DESIGNS[number % len(DESIGNS)] + "[scenario] replications = 2; [record] deliveries = yes; [overlay] nodes = 30; "
+    keys = (DESIGNS[number % len(DESIGNS)] + "[scenario] replications = 2; [record] deliveries = yes; "
+            "[overlay] nodes = 30; "
             f"[network] latency = uniform(5 ms, 60 ms); loss = {draw.choice([0, 2, 5])} %; "
             f"[workload w] publications = 60; interval = {draw.choice([500, 700])} ms; "
             f"[failure f] {harm}; fraction = 20 %; at = {draw.randint(5, 15)} s; until = 18 s; " +
@@ -55,7 +56,8 @@ def equals_oracle(draw, number):
     runs = [list(worst_window.recorded(rows, run).values()) for run, in rows("SELECT id FROM run")]
     for limit, share in zip([*limits, limits[1]], [*shares, of_percentile]):
         least, most = (fmean(lowest_share(run, limit * factor) for run in runs) for factor in (1 - BUCKET, 1 + BUCKET))
-        check(least - 1e-6 <= share <= most + 1e-6, f"study {number}: the share within {limit} ms", (least, share, most))
+        check(least - 1e-6 <= share <= most + 1e-6, f"study {number}: the share within {limit} ms",
+              (least, share, most))
 
     (delivered,), = rows("SELECT avg(value) FROM metric WHERE name = 'delivery_ratio_worst'")
     check(max(shares) <= delivered + 1e-6, f"study {number}: no more arrive in time than at all", (shares, delivered))
@@ -86,14 +88,16 @@ def departures():
           [round(300 / (400 - 3 * 10), 6), 1], "and in its windows")
 
     # Two of ten receivers fetch the publications of the cut only after their restart.
-    returning = ("[network] latency = 10 ms; [overlay] kind = kary-tree; arity = 10; nodes = 11; [protocol] kind = tree; "
-                 "recover = yes; [workload w] publications = 60; [failure cut] kind = partition; nodes = 1..2; at = 10 s; "
-                 "until = 20 s; [failure crash] kind = crash; nodes = 1..2; at = 19500 ms; recover-after = 2 s; ")
+    returning = ("[network] latency = 10 ms; [overlay] kind = kary-tree; arity = 10; nodes = 11; "
+                 "[protocol] kind = tree; recover = yes; [workload w] publications = 60; "
+                 "[failure cut] kind = partition; nodes = 1..2; at = 10 s; until = 20 s; "
+                 "[failure crash] kind = crash; nodes = 1..2; at = 19500 ms; recover-after = 2 s; ")
     equal(judged(returning, P90), [0.8], "a copy after a restart excuses no earlier miss")
     check(query("out")("SELECT value FROM metric WHERE name = 'delivery_ratio'") == [(1,)], "although all arrive")
 
     flood = ("[overlay] kind = random-regular; degree = 6; nodes = 100; [workload w] publications = 100; "
-             "interval = 20 ms; [scenario] worst-window = 200 ms; [failure crash] kind = crash; fraction = 20 %; at = 1005 ms")
+             "interval = 20 ms; [scenario] worst-window = 200 ms; "
+             "[failure crash] kind = crash; fraction = 20 %; at = 1005 ms")
     equal(judged(flood, ("latency_p99_ms", "200 ms")), [1], "a flood that reaches all survivors is in time")
     check(query("out")("SELECT value FROM metric WHERE name = 'delivery_ratio_worst'")[0][0] < 0.99,
           "although it has misses")
@@ -116,7 +120,8 @@ def weights():
 
 def threads():
     keys = ("[overlay] kind = kary-tree; arity = 4; nodes = 200; [protocol] kind = tree; recover = yes; "
-            "[network] latency = uniform(10 ms, 400 ms); loss = 5 %; [workload w] publications = 100; interval = 300 ms; "
+            "[network] latency = uniform(10 ms, 400 ms); loss = 5 %; [workload w] publications = 100; "
+            "interval = 300 ms; "
             "[nodes some] members = 100..150; [failure c] kind = crash; fraction = 20 %; at = uniform(5 s, 20 s); "
             "recover-after = 3 s")
     curves = []

@@ -77,7 +77,8 @@ def share_of_stream(variant, limit):
     """Members that depart within the limit do not count."""
     arrived, departed = (counts_within(variant, name, limit) for name in ("latency", "departure"))
     runs = [(arrived.get(run, [0])[0], due - departed.get(run, [0])[0]) for run, due in query("long")(
-        "SELECT run, denominator FROM metric JOIN run ON id = run WHERE variant = ? AND name = 'delivery_ratio'", variant)]
+        "SELECT run, denominator FROM metric JOIN run ON id = run WHERE variant = ? AND name = 'delivery_ratio'",
+        variant)]
 
     expected = statistics.fmean(count for _, count in runs)
     share = statistics.fmean(count for count, _ in runs) / expected
