@@ -186,7 +186,8 @@ void curve_lower(Curve *curve, CurveWindow *window)
         window->used[word] = 0;
     }
 
-    g_assert(window->expected > 0 && sum.arrived + sum.departed <= window->expected);
+    /* Too many arrivals do not end the run; invariants.c reports them. */
+    g_assert(window->expected > 0 && sum.departed <= window->expected);
     lower_before(curve, HISTOGRAM_BUCKETS, sum, window->expected);
     window->expected = window->end = 0;
     window->first = HISTOGRAM_BUCKETS;
