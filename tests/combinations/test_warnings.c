@@ -124,7 +124,7 @@ static const Case remarks[] = {
       "kind = gossip\ninfect = forever\ninterval = 30 ms\n[failure f]\nkind = partition\n",
       NULL },
     { "[scenario]\ndrain = 50 ms\n" BASE, "ended too early: at 9.05 s, 1 publication was" },
-    { "[scenario]\ndrain = 50 ms\ndeadline = 50 ms\n" BASE, NULL },
+    { "[scenario]\ndrain = 50 ms\ndeadline = 50 ms\n" BASE, "ended too early" }, /* latencies count late copies */
     { "[scenario]\nwarmup = 15 s\n" BASE, "during the warm-up" },
     { BASE "source = random\npublications = 100\n" CRASH "fraction = 20 %\n", NULL },
     { BASE "source = random-up\npublications = 100\n" CRASH "fraction = 100 %\nat = 50 s\n", NULL },
