@@ -95,6 +95,12 @@ def restarted_broker():
             check(twice < 50 and found["delivery_ratio"] == 1,
                   f"broker {broker} fetches the history once after {downtime}", twice)
 
+    # The history takes two round trips of 20 ms.  A repeated request would follow after 1 s.
+    for brokers in "1, 2", "2, 3":
+        found = metrics(DEFAULT + "retain = 10 min; [workload w] interval = 100 ms; publications = 200" +
+                        crash(brokers, more="recover-after = 10 s"))
+        near(found["catch_up_p99_ms[nodes.brokers]"], 40, f"brokers {brokers} restart together, and fetch it at once")
+
 
 def one_broker():
     """The star's hub is node 0, and node 3 publishes."""

@@ -254,23 +254,30 @@ static void peers_ask(Node *self)
     }
 }
 
-static bool has_peer(Node *self)
+static uint32_t count_peers(Node *self)
 {
     const BrokerShared *shared = node_shared(self);
+    uint32_t count = 0;
     for (uint32_t i = 0; i < shared->count; i++)
-        if (tree_child(tree_view(self, 0), shared->brokers[i]))
-            return true;
-    return false;
+        count += tree_child(tree_view(self, 0), shared->brokers[i]) != NULL;
+    return count;
 }
 
-/* All peers store the same, so a broker that was alone asks only the first for what it has missed. */
+/* All peers store the same, so a broker that was alone asks only the first for what it has missed.  A peer that has
+ * attached on its own may have restarted too, and does not count. */
 static void peer_accepts(Node *self, NodeId peer)
 {
+    const BrokerShared *shared = node_shared(self);
     TreeView *view = tree_view(self, 0);
-    if (tree_child(view, peer))
+    BrokerState *state = node_state(self);
+    bool lacks_history = state->started > 0 && view->asked_rest < 0;
+    if (tree_child(view, peer)) {
+        if (lacks_history && count_peers(self) == shared->count - 1)
+            state->refill_end = 0; /* no peer is left to be the first, so it asks for its gaps */
         return;
+    }
 
-    bool was_alone = !has_peer(self);
+    bool was_alone = lacks_history || count_peers(self) == 0;
     tree_latest_reset(view, peer, &tree_child_take(self, view, peer)->told);
     tree_watch_children(self, 0);
     if (!was_alone)
