@@ -87,7 +87,7 @@ KEY_FACTS(params, { "brokers", KEY_SELECTS_CORE, NULL }, { "brokers", KEY_HEADIN
           { "heartbeat timeout clock retry", KEY_MAY_DIFFER, NULL }, { "clock", KEY_ASSUMPTION, NULL })
 
 SUSPECT_BUSY_FACTS(params)
-TREE_FAILBACK_FACTS(params)
+TREE_FAILBACK_FACTS(params, "failback interval of the clients")
 
 KEY_DEFAULTS(params, { "retry", DEFAULT_PERIOD_TEXT, default_period })
 
