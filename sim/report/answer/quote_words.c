@@ -54,7 +54,7 @@ static Wording wording_of_metric(const Samples *samples, const char *metric)
     if (g_str_equal(metric, "late_ratio") && measure_is_built_in(metric))
         return (Wording){ "Late", "", { "delivers", "deliver" }, "", "", " too late" };
     if (is_interruption(metric))
-        return (Wording){ "Interruption", "", has, "", "", " per receiver" };
+        return (Wording){ "Interruption", "", has, "", "", " of the stream missed or late per receiver" };
     if (g_str_equal(metric, HEADLINE_GAP) && measure_is_built_in(metric))
         return (Wording){ "Longest gap", "", has, "", "", " at the worst receiver" };
 

@@ -65,6 +65,7 @@ def answer_under_loss():
     _, lossy = screens(TREE + DESIGNS + "[network] loss = 3 %")
     equal([re.findall("^(Interruption|Whole stream) ", screen, re.M) for screen in (calm, lossy)],
           [["Interruption"], ["Whole stream"]], "under steady loss, the whole stream replaces the interruption")
+    check("of the stream missed or late" in words(calm), "without its column, the line says what it is", calm)
 
     usual, swept = screens(TREE + "[sweep] overlay.nodes = 7, 15")
     whole = [row[1] for row in ratios(usual)]
