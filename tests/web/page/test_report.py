@@ -227,6 +227,12 @@ def restarts():
     check("Why restarted nodes did not catch up" in markdown and "Why deliveries were missed" not in markdown,
           "a catch-up that fails has its causes without ordinary misses, at the point where it fails", markdown)
 
+    run_briefly("[network];latency = 10 ms;[overlay];kind = complete;nodes = 8;[protocol];kind = flood;"
+                "[workload w];kind = publish;publications = 6;[failure f];kind = crash;at = 0.5 s;recover-after = 3 s;"
+                "[case one];failure.f.nodes = 3;[case three];failure.f.nodes = 3..5")
+    check("with case = three, except by nodes that were down" in one_line(report("md")),
+          "if no case catches up, that in which restarted nodes lack most is explained")
+
 
 def users_text():
     label = r"*a* _b_ x^2^ ~c~ [d](e) <i>f</i> $g$ `h` \emph{i} @j | k --l m---n"
