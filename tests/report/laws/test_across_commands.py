@@ -181,7 +181,7 @@ def worst_verdict(verdicts):
 
 
 def table_of_goals(results):
-    """The export also has a claim NAME-VARIANT for each cell, which is judged apart from the table."""
+    """The export also has a claim NAME-VARIANT for each cell.  Its column has only the cell of this variant."""
     goals = [goal for goal in results.export["expectations"] if "cells" in goal]
     if not goals:
         return
@@ -193,28 +193,34 @@ def table_of_goals(results):
 
     overall = []
     for name, *printed in table.rows:
-        cells = [next(cell for cell in goal["cells"] if cell["variant"] == name) for goal in goals]
-        overall.append(worst_verdict(cell["verdict"] for cell in cells))
-        if len(goals) > 1 and printed[-1] != overall[-1]:
+        cells = [next((cell for cell in goal["cells"] if cell["variant"] == name), None) for goal in goals]
+        overall.append(worst_verdict(cell["verdict"] for cell in cells if cell))
+        if len(printed) != 2 * len(goals) + 1 or printed[-1].rstrip("?") != overall[-1]:
             yield f"{name} has the verdicts {cells}, but {printed}"
 
         for goal, cell, value, verdict in zip(goals, cells, printed[::2], printed[1::2]):
+            if not cell:
+                if value or verdict or goal["variant"] == name:
+                    yield f"{goal['name']} has no cell for {name}, and is printed as {value}, {verdict}"
+                continue
+
             applied["cell"] += 1
             applied["cell: no value" if cell["value"] is None else f"cell: {cell['verdict']}"] += 1
             digits = re.search(NUMBER, value)
-            has_value = is_among(digits[0], [cell["value"]]) if digits else cell["value"] is None
+            key = {"time": "share_in_time", "arrive": "share_counted"}.get(value.rstrip("*#!").split()[-1], "value")
+            has_value = is_among(digits[0], [cell[key]]) if digits else cell[key] is None
             if not has_value or not verdict.startswith(cell["verdict"]):
                 yield f"the cell {cell} of {goal['name']} is printed as {value}, {verdict}"
 
-            holds, is_proven = results.verdicts[f"{goal['name']}-{name}"]
+            holds, is_proven = results.verdicts[f"{goal['name']}-{name}" if len(goal["cells"]) > 1 else goal["name"]]
             if cell["verdict"] != VERDICTS[2 - holds - is_proven]:
                 yield f"the cell {cell} of {goal['name']} differs from its claim: {holds, is_proven}"
 
-    if overall != sorted(overall, key=VERDICTS.index) or len(overall) != len(goals[0]["cells"]):
+    if overall != sorted(overall, key=VERDICTS.index) or len(overall) != len({row["name"] for row in results.rows}):
         yield f"the variants are missing, or out of order: {table.rows}"
     if "missed" in overall and done.returncode != 3:
         yield f"a cell is missed, but the status is {done.returncode}"
-    if done.returncode == 3 and "missed" not in overall and results.verdicts["last"][0]:
+    if done.returncode == 3 and "missed" not in overall:
         yield "nothing is missed, but the status is 3"
 
 
