@@ -156,6 +156,11 @@ def table():
     check("68.4 % in time" in " ".join(said.split()),
           "a cell has the share if its time would contradict the verdict", said)
 
+    for goal, shares in ("latency_p99_ms", [0.684, None]), ("latency_mean_ms", [None, 0.684]):
+        cell, = found(CRASH, f"{goal}; le; 1 s")[0]["cells"]
+        given = [cell[key] and round(cell[key], 3) for key in ("share_in_time", "share_counted")]
+        equal((cell["value"] < 1000, cell["verdict"], given), (True, "missed", shares), f"so has JSON, for {goal}")
+
 
 def equal_shares():
     slow = ("[workload w] publications = 40; [failure s] kind = slow; nodes = 1; at = 9.5 s; until = 19.5 s; "
