@@ -17,6 +17,11 @@ for place in PLACES:
     says(2, "unknown workload 'nope'", place, "check", file("", place, "delivery_ratio[workload.nope]"))
     says(2, "needs a deadline", place, "check", file("", place, "late_ratio"))
 
+for metric in ("arrival_ratio", "arrival_ratio[workload.w]", "arrival_ratio_worst", "arrival_ratio_failure",
+               "first_copies"):
+    says(2, "needs a deadline", metric, "check", file("", PLACES[1], metric))
+    says(0, "", f"{metric} with a deadline", "check", file("[scenario] deadline = 1 s", PLACES[1], metric))
+
 for metric in ("latency_p99_ms[group.g]", "within(1 s)[workload.x]", "hops_mean[class.dsl]", "link_messages[link.0-1]",
                "delivery_ratio[protocol.tree]"):
     says(2, "unknown", metric, "check", file("", PLACES[0], metric))

@@ -127,11 +127,12 @@ static char *unknown_part_error(const Plan *plan, const char *metric)
     return g_strdup_printf("unknown %s '%s' in '%s'%s", words[0], words[1], metric, hint);
 }
 
-/* A plug-in can have its own metric of that name. */
-static bool is_late_ratio(const char *name)
+/* Returns the need of late_ratio, a deadline, if the metric declares the same; else NULL. */
+static const char *needed_deadline(const char *name)
 {
     g_autofree char *plain = g_strndup(name, strcspn(name, "["));
-    return g_str_equal(plain, "late_ratio") && find_of(&metric_delivery, plain);
+    const char *deadline = metric_text(metric_in_table(metric_delivery.names, "late_ratio"), METRIC_NEEDS);
+    return g_strcmp0(metric_text(metric_find(plain), METRIC_NEEDS), deadline) == 0 ? deadline : NULL;
 }
 
 static void check_entry(const Plan *plan, const Section *section, const Entry *entry, const Measured *measured,
@@ -147,9 +148,9 @@ static void check_entry(const Plan *plan, const Section *section, const Entry *e
         g_autofree char *of_part = unknown_part_error(plan, *name);
         if (of_part)
             faults_add(faults, entry->line, section->title, entry->key, "%s", of_part);
-        if (!measured->late && is_late_ratio(*name))
+        if (!measured->late && needed_deadline(*name))
             faults_add(faults, entry->line, section->title, entry->key, "no run measures '%s'; it needs %s", *name,
-                       metric_text(metric_find("late_ratio"), METRIC_NEEDS));
+                       needed_deadline(*name));
 
         const char *key = key_missing(measured, *name);
         if (key) {
