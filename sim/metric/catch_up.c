@@ -24,7 +24,8 @@ METRIC_TEXTS(names,
              { ALL, METRIC_NEEDS,
                "a member that misses a publication while down and restarts, as with recover-after in "
                "[failure NAME]" },
-             { ALL, METRIC_OF_ALL_RUNS, "none missed" }, { "caught_up_ratio", METRIC_MISSES, "never caught up" })
+             { ALL, METRIC_OF_ALL_RUNS, "none missed" }, { "caught_up_ratio", METRIC_MISSES, "never caught up" },
+             { "caught_up_ratio", METRIC_WITH_LATE, "" })
 
 METRIC_TEXTS(names, { "catch_up_p99_ms", METRIC_HEADING, "catch-up, 99th percentile" },
              { "catch_up_p99_ms", METRIC_TAIL, TAIL_P99 }, { "catch_up_p99_ms", METRIC_PERCENTILE, "99" },

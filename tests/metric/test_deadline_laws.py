@@ -4,6 +4,7 @@
 
 SEEDS=100..199 draws other studies."""
 import csv
+import json
 import os
 import random
 import re
@@ -57,7 +58,8 @@ class Results:
         self.stored["run_length"] = rows("SELECT 'length', * FROM run_length ORDER BY run")
         with open("out/summary.csv", encoding="utf-8") as file:
             self.summary = {row["metric"]: row for row in csv.DictReader(file)}
-        self.stored["summary"] = [(name, row["mean"], row["pooled"]) for name, row in sorted(self.summary.items())]
+        self.stored["summary"] = [(name, row["mean"], row["pooled"], row["ci_low"], row["ci_high"])
+                                  for name, row in sorted(self.summary.items())]
 
     def beyond_deadline(self, table):
         return {row for row in self.stored[table] if not IN_TIME.match(row[0])}
@@ -79,7 +81,7 @@ def check_study(seed):
 
     changed = {(table, row[0]) for table in plain.stored
                for row in plain.beyond_deadline(table) ^ timed.beyond_deadline(table)}
-    lab.check(not changed, f"study {seed}: no latency, hop count, distribution or cost changes",
+    lab.check(not changed, f"study {seed}: no latency, hop count, distribution, cost or interval changes",
               f"{about}{sorted(changed)}")
     lab.check(plain.cells() and plain.cells() == timed.cells(), f"study {seed}: nor does a cell or its mark",
               f"{about}{plain.cells()}\n{timed.cells()}")
@@ -112,7 +114,19 @@ def pending_copies():
                   f"a deadline of {deadline}: the ratio is a lower bound only if a pending copy can be in time")
 
 
+def proof_of_a_percentile():
+    """Chance decides who misses the deadline, but all copies arrive long before the goal's limit."""
+    lab.write("s.ini", "[scenario]\nreplications = 2\n[network]\nlatency = uniform(10 ms, 100 ms)\n[overlay]\n"
+              "kind = kary-tree\narity = 3\nnodes = 15\n[protocol]\nkind = tree\n[workload w]\nkind = publish\n"
+              "publications = 50\n[expect fast]\nmetric = latency_p99_ms\nop = le\nvalue = 5 s\n")
+    exports = [json.loads(lab.text("run", "s.ini", "-o", "out", "--fresh", "--format", "json", *words))
+               for words in ([], ["--set", "scenario.deadline=100ms"])]
+    lab.equal([export["expectations"][0]["proven"] for export in exports], [True, True],
+              "a deadline takes no proof from a goal on a percentile")
+
+
 pending_copies()
+proof_of_a_percentile()
 first, last = map(int, os.environ.get("SEEDS", "1..60" if lab.SLOW else "1..4").split(".."))
 late = [check_study(seed) for seed in range(first, last + 1)]
 lab.check(sum(share > 0 for share in late) >= len(late) / 3, "many studies have late copies", str(late))

@@ -91,9 +91,11 @@ static bool source_shares_risk(const RunSet *runs, Forwarding forwarding)
 /* Returns the deliveries missed per run, without those that a receiver's own crash has cost. */
 static double missed_while_up(const RunSet *runs)
 {
-    double due = runs_total(runs, "deliveries").mean / runs_total(runs, "delivery_ratio").mean;
-    double missed = due * (1 - runs_total(runs, "delivery_ratio_stayed").mean);
-    return isfinite(missed) ? missed : 0;
+    double due = runs_total(runs, runs->counts_late ? "first_copies" : "deliveries").mean /
+                 runs_total(runs, runs->counts_late ? "arrival_ratio" : "delivery_ratio").mean;
+    double late = runs->counts_late ? runs_total(runs, "late_ratio").mean : 0;
+    double missed = due * (1 - runs_total(runs, "delivery_ratio_stayed").mean - late);
+    return isfinite(missed) ? fmax(missed, 0) : 0;
 }
 
 /* ---- what a far limit has changed in the stored tables ---- */

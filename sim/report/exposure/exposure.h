@@ -23,6 +23,7 @@ typedef struct {
     guint harmed, unharmed; /* those in which a failure has hit something, or nothing; old results have neither */
     bool is_deterministic;  /* all runs have this fact in the table `run_facts` */
     bool has_drawn_victims; /* a run has recorded this */
+    bool counts_late;       /* the question is about a share that no deadline lowers */
 
     /* Adds up the runs that have a value of the metric. */
     SampleSums (*sums_of)(const void *data, const char *metric);

@@ -33,7 +33,7 @@
 bool deadline_is_far(const RunSet *runs)
 {
     double deadline = value_constant(settings_value(runs->setting, "scenario", "deadline"));
-    if (!isfinite(deadline))
+    if (!isfinite(deadline) || runs->counts_late)
         return true;
 
     /* A copy after a restart has no latency.  Without late_ratio, surplus first copies show that some may be late. */
@@ -62,7 +62,8 @@ bool end_is_far(const RunSet *runs)
     const Section *scenario = settings_section(runs->setting, "scenario");
     double drain = value_constant(written_or_default(scenario, "drain"));
     bool is_far = drain >= SAFETY_FACTOR * runs_total(runs, "latency_max_ms").max * SIM_MS;
-    return has_value(scenario, "drain", "auto") || (is_far && runs_total(runs, "delivery_ratio").mean == 1);
+    const char *ratio = runs->counts_late ? "arrival_ratio" : "delivery_ratio";
+    return has_value(scenario, "drain", "auto") || (is_far && runs_total(runs, ratio).mean == 1);
 }
 
 /* ---- calls and messages ---- */

@@ -424,8 +424,10 @@ GArray *condition_runs(const Expect *goal, const Samples *samples, const GoalCon
 Exposure condition_exposure(const Samples *samples, const GoalCondition *condition)
 {
     RowId row = condition->row;
-    Exposure exposure = samples_exposure(samples, row, condition->goal.metric);
-    if (condition->is_of_share || condition->is_of_curve) {
+    const char *metric = condition->goal.metric;
+    bool is_of_times = condition->is_of_share || condition->is_of_curve;
+    Exposure exposure = samples_exposure(samples, row, is_of_times ? ratio_with_late(samples, metric) : metric);
+    if (is_of_times) {
         /* A ratio can be exact although the times are random. */
         exposure.is_deterministic &= row_is_deterministic(samples, row);
         exposure.shows_recovery = validity_shows_recovery(samples, row);

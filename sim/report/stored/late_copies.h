@@ -12,7 +12,7 @@ SimTime row_deadline(const Samples *samples, RowId row);
  * the count `deliveries`. */
 const char *ratio_with_late(const Samples *samples, const char *ratio);
 
-/* True for a delivery ratio that ignores the deadline: arrival_ratio and its like, and within(). */
+/* True for a share that ignores the deadline, such as arrival_ratio, reach_all_share and within(). */
 bool counts_late_copies(const char *ratio);
 
 /* If some rows have such a metric, gives the others their delivery ratio under its name. */

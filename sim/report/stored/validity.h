@@ -7,6 +7,7 @@
 
 typedef struct Validity {
     Exposure exposure;         /* without `receivers`; use samples_exposure() */
+    Exposure with_late;        /* the same for the shares that count late copies */
     double runs_needed;        /* the replications to use if rare failures could change the result noticeably; else 0 */
     bool has_drawn_victims;    /* as in RunSet */
     bool ended_early;          /* a run ended while publications were in flight */
