@@ -386,10 +386,10 @@ static bool is_worse(const Expect *goal, const GoalCondition *one, const GoalCon
     return exceeds(one->observed.value, other->observed.value);
 }
 
-const GoalCondition *conditions_worst(const Expect *goal, const GoalConditions *all)
+const GoalCondition *conditions_worst(const Expect *goal, const GoalConditions *conditions)
 {
-    const GoalCondition *worst = all->list;
-    for (const GoalCondition *one = all->list + 1; one < all->list + all->count; one++)
+    const GoalCondition *worst = conditions->list;
+    for (const GoalCondition *one = conditions->list + 1; one < conditions->list + conditions->count; one++)
         if (is_worse(goal, one, worst))
             worst = one;
     return worst;
