@@ -19,6 +19,7 @@ struct Doubts {
     bool lacks_runs;
     bool has_bound; /* a verdict rests on a lower bound */
     bool lacks_windows;
+    bool lists_all;
 };
 
 static Doubted *doubted_of(Doubts *doubts, const char *what)
@@ -101,14 +102,15 @@ static guint count_orders(const Doubts *doubts)
 static void state(Doubts *doubts, Document *document, const char *remedy)
 {
     guint orders = count_orders(doubts);
+    bool lists_orders = orders <= MAX_ORDERS || doubts->lists_all;
     g_autoptr(GString) text = g_string_new("");
-    if (orders > MAX_ORDERS)
+    if (!lists_orders)
         g_string_printf(text, "which variant is ahead, in %u comparisons above", orders);
 
     for (guint i = 0; i < doubts->list->len; i++) {
         Doubted *doubted = &g_array_index(doubts->list, Doubted, i);
         g_autofree char *what = doubted->what, *list = layout_list(doubted->lines);
-        if (!doubted->is_order || orders <= MAX_ORDERS)
+        if (!doubted->is_order || lists_orders)
             g_string_append_printf(text, "%s%s%s%s", text->len ? "; " : "", what, *list ? " in " : "", list);
         g_ptr_array_unref(doubted->lines);
     }
@@ -123,8 +125,9 @@ static void state(Doubts *doubts, Document *document, const char *remedy)
 }
 
 /* A note on rare outages has already asked for the runs. */
-void doubts_conclude(Doubts *doubts, Document *document)
+void doubts_conclude(Doubts *doubts, Document *document, bool lists_all)
 {
+    doubts->lists_all = lists_all;
     g_autofree char *request = outage_runs_needed(doubts->samples) > 0 ? g_strdup("more runs can settle this")
                                                                        : more_runs_request(doubts->samples, 0);
     g_autoptr(GString) remedy = g_string_new("");

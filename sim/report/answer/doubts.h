@@ -13,11 +13,11 @@ Doubts *doubts_new(const Study *study, const Goals *goals);
 /* `what` continues "Not proven:".  If it has been added before, it only gets the further `line`, which may be NULL. */
 void doubts_add(Doubts *doubts, const char *what, const char *line);
 
-/* The same for an order of variants.  Of many, only the number is given. */
+/* The same for an order of variants.  Of many, only the number is given, unless the sentence `lists_all`. */
 void doubts_add_order(Doubts *doubts, const char *what, const char *line);
 
 /* Adds the sentence with its remedy, if there is any doubt, and frees `doubts`. */
-void doubts_conclude(Doubts *doubts, Document *document);
+void doubts_conclude(Doubts *doubts, Document *document, bool lists_all);
 
 /* The sentence for goals that no answer follows.  A note has its remedy. */
 void doubts_state_of_goals(Document *document, const Goals *goals);

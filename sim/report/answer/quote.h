@@ -9,4 +9,5 @@
  * returns those that the first [plot] draws, after the measures of recovery if it runs over time.  Free the array. */
 GArray *subject_metrics(const Samples *samples, const Goals *goals);
 
-void answer_add(Document *document, const Overview *overview);
+/* With `lists_all_doubts`, it names the orders that are not proven even if they are many. */
+void answer_add(Document *document, const Overview *overview, bool lists_all_doubts);

@@ -34,7 +34,7 @@ static bool introduce_tables(const Page *page, Passage *passage, guint first, co
 static void add_answer(const Page *page, const Comparison *comparison)
 {
     g_autoptr(Overview) overview = overview_new(comparison);
-    answer_add(page->document, overview);
+    answer_add(page->document, overview, false);
     page_add_first_figure(page);
 
     Passage *passage = document_passage(page->document);

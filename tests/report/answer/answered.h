@@ -75,6 +75,6 @@ static inline void describe_answer(Samples *samples, GString *out)
 {
     g_autoptr(Overview) overview = overview_of(samples);
     g_autoptr(Document) document = document_new();
-    answer_add(document, overview);
+    answer_add(document, overview, true);
     describe_document(document, out);
 }

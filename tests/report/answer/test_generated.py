@@ -22,8 +22,11 @@ CONDITIONS = ["", "[network] loss = 5 %; ", "[sweep] network.loss = 1 %, 2 %, 5 
               "[failure f] kind = crash; at = 1.55 s; nodes = 0; recover-after = 0.5 s; ",
               "[failure f] kind = crash; at = 1.55 s; nodes = 0; ",
               "[sweep] network.upload = 200 kbit/s, 10 Mbit/s; ", "[network] upload = 200 kbit/s; "]
-LABELS = {"delivered at the end": "At the end", "deliver": "Delivery", "time to 50": "Speed", "time to 99": "Tail",
-          "inter": "Interruption", "bytes": "Cost", "latency": "Time", "late": "Late"}
+LABELS = {"at the end": "At the end", "^deliver.*whole stream": "Whole stream", "^deliver": "Delivery",
+          "time to 50": "Speed", "time to 99": "Tail", "^inter": "Interruption", "bytes": "Cost", "latency": "Time",
+          "late": "Late"}
+RATIOS = ("Delivery", "Whole stream", "At the end")
+EITHER = {"Interruption", "Whole stream"}  # under steady misses, the second replaces the first
 BURDENS = {"Busiest node", "Duplicates"}  # the table has no column for them
 NAMES = [f"design-{letter}" for letter in "abcdefgh"]
 BASE = ("[network] latency = uniform(10 ms, 100 ms); [overlay] nodes = 24; "
@@ -51,7 +54,7 @@ def check_line(label, line, cells):
         if is_ranked:
             ranked.append(number(values[0].strip(">#"))[0])
 
-    assert ranked == sorted(ranked, reverse=label in ("Delivery", "At the end")), line
+    assert ranked == sorted(ranked, reverse=label in RATIOS), line
     assert len(named) == len(set(named)) and len(named) in (len(cells), 6), line
     assert len(set(re.findall("design-.", line))) <= 6, line
 
@@ -59,7 +62,7 @@ def check_line(label, line, cells):
 def check_answer(document):
     answer = read(document)
     name = answer.table.headings.index("variant")
-    columns = [i for i, heading in enumerate(answer.table.headings) if i > name and not heading.startswith("diff")]
+    columns = [i for i, heading in enumerate(answer.table.headings) if i > name and "difference" not in heading]
     if not answer.points:
         distinct = {(*row[:name], *(row[column] for column in columns)) for row in answer.table.rows}
         assert name and len(distinct) == len({row[0] for row in answer.table.rows}), "unequal variants are not ranked"
@@ -71,16 +74,23 @@ def check_answer(document):
 
     # A sweep describes its subject above.  Another column without a line must say nothing.
     lines = {label: re.sub("^latency.*?: ", "", line) for label, line in point.lines if label not in BURDENS}
+    assert not EITHER <= set(lines), lines
+    unquoted = set()
     for column in columns:
         heading = answer.table.headings[column]
-        label = next(label for start, label in LABELS.items() if heading.startswith(start))
+        label = next(label for pattern, label in LABELS.items() if re.search(pattern, heading))
         cells = {row[name]: row[column] for row in rows}
         if label in lines:
             check_line(label, lines.pop(label), cells)
         elif label != "At the end":  # it has a line only if it reverses the order
-            is_subject = any(block.title.lower().startswith(heading.partition(" (")[0]) for block in answer.blocks)
+            name_of_column = "delivered" if label == "Delivery" else heading.partition(" (")[0]
+            is_subject = any(block.title.lower().startswith(name_of_column) for block in answer.blocks)
             are_equal = len({cell.strip(">*") for cell in cells.values() if re.search("[0-9–]", cell)}) < 2
-            assert is_subject or are_equal or all(not re.search("[1-9]", cell) for cell in cells.values()), heading
+            are_zero = all(not re.search("[1-9]", cell) for cell in cells.values())
+            repeats = label == "Whole stream" and all(row[column] == row[columns[0]] for row in rows)
+            if not (is_subject or are_equal or are_zero or repeats):
+                unquoted.add(label)
+    assert unquoted < EITHER, unquoted
     assert not lines, lines
 
 
@@ -88,7 +98,7 @@ def check_differences(document):
     """The first detailed table has the same differences, unless there are none."""
     overview = read(document).table
     column = overview.headings.index("variant") + 2
-    if not overview.headings[column].startswith("diff"):
+    if "difference" not in overview.headings[column]:
         return
 
     cells = [row[column] for row in overview.rows if row[column] != "baseline"]

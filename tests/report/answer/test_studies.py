@@ -12,7 +12,7 @@ RING = "[variant a] [variant b] overlay.kind = ring; "
 
 
 def markdown(name, *options):
-    return text("compare", f"{HERE}/studies/{name}.ini", "--format", "md", *options)
+    return text("compare", f"{HERE}/studies/{name}.ini", "--format", "md", "--details", *options)
 
 
 def lines_of(answer):
@@ -94,7 +94,7 @@ def sweeps():
     has(block.lines["flood"], "overloaded (at 2.3|up to 3.5) Mbit/s$", "three copies of 1 Mbit/s fit into 5 Mbit/s")
 
     answer = by_hand("[failure f] kind = crash; at = 4.5 s; [variant a] [variant b] [sweep] failure.f.count = 0, 1")
-    has(answer.text, r"cover the worst 10\ss", "a point without a failure has a window too")
+    has(answer.text, r"in the worst 10\ss: - a: goes from 100.0 %", "a point without a failure has a window too")
 
 
 def swept_values():
@@ -204,7 +204,8 @@ def plotted_delivery():
     lines = ("[failure f] kind = crash; nodes = 1; at = 4.5 s; [sweep] network.latency = 10 ms, 20 ms; "
              "[plot p] x = network.latency; y = ")
     for y, covers_stream in ("misses(delivery_ratio)", True), ("delivery_ratio_failure", False):
-        equal(course(lines + y), f"stays at {50.0 if covers_stream else 0.0} %", f"{y} has its column")
+        equal(course(lines + y), "stays at 50.0 % (whole stream: 66.7 %)" if covers_stream else "stays at 0.0 %",
+              f"{y} has its column")
         text("plot", "out")
         caption = Path("out/plots/p.caption.md").read_text(encoding="utf-8")
         equal("whole stream" in caption, covers_stream, "and the caption says if the figure covers more")
@@ -394,7 +395,8 @@ def columns():
           "`answer` adds the whole stream, with 10 of 15 deliveries, to the worst window")
 
     answer = by_hand(crash + "[scenario] answer = delivery_ratio_failure")
-    has(answer.text, '"Delivered" covers the worst', "a single column has no times")
+    headings = " | ".join(answer.table.headings)
+    check("worst 10 s" in headings and "time to" not in headings, "a single column has no times", headings)
 
     table = by_hand("[scenario] answer = latency_max_ms, hops_max; [sweep] overlay.nodes = 3, 6").table
     equal([list(map(numbers, table.rows[1])), len(table.rows[0])], [[[6], [100], [50], [30], [5]], 5],

@@ -15,7 +15,7 @@ access = 200 us; sites = 3; [overlay]; nodes = 72; kind = random-regular; [proto
 
 
 def tail(*options, name="racks.ini"):
-    screen = text("compare", name, "-j", 1, *options)
+    screen = text("compare", name, "--details", "-j", 1, *options)
     return with_doubts(" ".join(re.search(r"^Tail .*(\n .*)*", screen, re.M)[0].split()), doubted(screen, "Tail"))
 
 

@@ -31,7 +31,7 @@ publications = 1
 
 def compare(scenario, seed, variants):
     shutil.rmtree("trial", ignore_errors=True)
-    return read_answer(output("compare", scenario, "trial", seed, "--replications", "auto"), variants)
+    return read_answer(output("compare", scenario, "trial", seed, "--replications", "auto", "--details"), variants)
 
 
 def twins():
@@ -51,7 +51,7 @@ def orders():
     for path in sorted(Path(HERE, "studies").glob("*.ini" if SLOW else "many-crashes.ini")):
         variants = re.findall(r"^\[variant (\S+)\]", path.read_text(), re.M)
         long_run(path, LONG)
-        long_lines = read_answer(output("compare", path, "long", 0, "--replications", LONG), variants)
+        long_lines = read_answer(output("compare", path, "long", 0, "--replications", LONG, "--details"), variants)
         for seed in range(1, TRIALS + 1):
             judged = judge_orders(compare(path, seed, variants), long_lines)
             found.update((order.truth, order.is_stated) for order in judged)

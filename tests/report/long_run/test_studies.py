@@ -114,7 +114,7 @@ def trial(seed, variants):
     """Returns the lines of the answer, and the names of the proven goals."""
     shutil.rmtree("trial", ignore_errors=True)
     done = finished("run", "goals.ini", "trial", seed, "--replications", RUNS, "--format", "json")
-    answer = read_answer(output("compare", "goals.ini", "trial", seed, "--replications", RUNS), variants)
+    answer = read_answer(output("compare", "goals.ini", "trial", seed, "--replications", RUNS, "--details"), variants)
     proven = {goal["name"] for goal in json.loads(done.stdout)["expectations"] if goal["proven"]}
     return answer, proven
 
@@ -133,7 +133,7 @@ def check_default_runs(name, goals):
 def judge(name, scenario, is_given):
     variants = re.findall(r"^\[variant (\S+)\]", scenario, re.M)
     long_run(write("study.ini", scenario), LONG)
-    long_lines = read_answer(output("compare", "study.ini", "long", 0, "--replications", LONG), variants)
+    long_lines = read_answer(output("compare", "study.ini", "long", 0, "--replications", LONG, "--details"), variants)
 
     added = [goal for variant in variants for goal in added_goals(scenario, variant)]
     write("goals.ini", scenario + "".join(map(goal_section, added)))

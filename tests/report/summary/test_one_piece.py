@@ -8,6 +8,7 @@ from pathlib import Path
 from by_hand import scenario
 from document_reader import markdown_tables, terminal_rows
 from lab import check, end, equal, text
+from report.answer.answer_reader import doubts_of
 from screen_reader import rows_of, words
 
 # Node 1 of a binary tree crashes at 19.5 s, and cuts off 2 of the 5 receivers that remain.  It restarts only in
@@ -79,6 +80,10 @@ def many_doubts():
                         "".join(f"[variant v{i}] network.loss = {20 + i / 2} %; " for i in range(6)))
     check(re.search(r"Not proven: .*, in \d+ comparisons", screen) and "the order of" not in words(screen),
           "many doubtful orders are only counted", screen)
+
+    listed = doubts_of(text("compare", "out", "--details"))
+    equal(sum(len(lines) for what, lines in listed if what.startswith("the order")),
+          int(re.search(r"in (\d+) comparisons", words(screen))[1]), "the details name each of them")
 
 
 def wide_interval():
