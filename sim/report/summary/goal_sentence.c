@@ -83,9 +83,7 @@ const char *goal_difference_to_tables(const Samples *samples, const Expect *goal
         return " (mean of the runs)";
     if (expectation_limits_maximum(goal))
         return " (all runs)";
-    bool has_own_window =
-        g_str_has_prefix(goal->metric, HEADLINE_WORST) || g_str_has_prefix(goal->metric, HEADLINE_LATENCY);
-    return headline_has_window(samples) && !goal_has_windows(goal) && !has_own_window ? " (whole stream)" : "";
+    return cell_period(samples, goal->metric) && !goal_has_windows(goal) ? " (" HEADLINE_STREAM ")" : "";
 }
 
 char *goal_limit_text(const Samples *samples, const Expect *goal)

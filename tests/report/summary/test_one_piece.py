@@ -61,6 +61,14 @@ def details():
           usual + compared)
 
 
+def periods_of_goals():
+    metrics = ("delivery_ratio_all", "delivery_ratio_end", "delivery_ratio_during", "delivery_ratio_worst")
+    goals = "".join(f"[expect g{i}] metric = {metric}; op = ge; value = 10 %; " for i, metric in enumerate(metrics))
+    screen, _ = screens(TREE + DESIGNS + goals)
+    equal(["whole stream" in line for line in re.findall(r"^  g\d .*", screen, re.M)], [True, False, False, False],
+          "a goal on a part of the stream does not claim the whole")
+
+
 def answer_under_loss():
     _, calm = screens(TREE + DESIGNS)
     _, lossy = screens(TREE + DESIGNS + "[network] loss = 3 %")
@@ -152,6 +160,7 @@ def other_studies():
 
 three_ratios()
 details()
+periods_of_goals()
 answer_under_loss()
 many_doubts()
 wide_interval()
