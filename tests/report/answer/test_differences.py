@@ -15,7 +15,7 @@ CALLS = ("[scenario]; replications = 6; duration = 60 s; [network]; latency = 1 
 
 def page(path):
     shutil.rmtree("out", ignore_errors=True)
-    return text("compare", path, "-o", "out", "-j", 1, "--format", "md")
+    return text("compare", path, "-o", "out", "-j", 1, "--format", "md", "--details")
 
 
 def lines(sections):

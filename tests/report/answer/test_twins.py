@@ -38,7 +38,7 @@ for what, (names, runs, failure, more) in SETTINGS.items():
     claims = collections.Counter()
     for seed in range(STUDIES):
         run(scenario(f"[scenario] seed = {seed}; replications = {runs}; {TREE}{twins(names, failure)}{more}"), "-j", 1)
-        answer = read(text("compare", "out", "--format", "md"))
+        answer = read(text("compare", "out", "--format", "md", "--details"))
         claims.update(claims_order(line) for point in answer.points for _, line in point.lines)
         claims.update(bool(block.lead) for block in answer.blocks)
 
