@@ -6,7 +6,7 @@ import shutil
 import sys
 from pathlib import Path
 
-from drawn import caption, data, page_rows, table, texts
+from drawn import caption, data, page_rows, setup, table, texts
 from lab import HERE, check, end, equal, text, write
 
 if not shutil.which("gnuplot"):
@@ -117,6 +117,7 @@ example = re.search(r"```ini first.ini\n(.*?)```", readme, re.DOTALL)[1]
 study(example)
 for figure in sorted(path.stem for path in Path("out/plots").glob("*.svg")):
     words = caption(figure)
-    check(len(words.partition("The network")[0].split()) <= 80 and "1,000 nodes" in words and "crash" in words,
-          f"{figure}: the caption of the README's example has 80 words, the nodes and the failure", words)
+    check(len(words.split()) <= 80 and "crash" in words,
+          f"{figure}: the caption of the README's example has at most 80 words, and the failure", words)
+check("1,000 nodes" in setup(), "the set-up has the nodes", setup())
 end()

@@ -46,7 +46,7 @@ plot("[variant flood] label = Flooding; [variant mine] protocol.kind = mine; [sw
 check("mine" in texts("p") and "Flooding" not in texts("p"), "a legend lists only drawn curves", texts("p"))
 check("Push to {a|few} neighbors" in setup() and "fanout: 3" in setup(), "the set-up has its summary and defaults",
       setup())
-check("flooding." not in caption("summary"), "a caption defines no word by itself", caption("summary"))
+check("neighbors" not in caption("summary"), "a caption leaves the variants to it", caption("summary"))
 
 # ---- the figure of tune ----
 

@@ -1,11 +1,11 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Figures keep the unit of a [metric], name the written limits and the study's own items, and label zipped marks."""
+"""Figures keep the unit of a [metric], leave limits to the set-up, name the study's items, and label zipped marks."""
 import shutil
 import sys
 from pathlib import Path
 
 from by_hand import scenario
-from drawn import caption, data, drawn_words, table, texts
+from drawn import caption, data, drawn_words, setup, table, texts
 from lab import banyan, check, end, equal, near, run, text, write
 
 if not shutil.which("gnuplot"):
@@ -20,6 +20,11 @@ def draw(keys):
 
 def has(figure, part, what):
     check(part in caption(figure), what, caption(figure))
+
+
+def in_setup(figure, *limits):
+    check(all(limit in setup() and limit not in caption(figure) for limit in limits),
+          f"the caption leaves to the set-up: {', '.join(limits)}", setup() + caption(figure))
 
 
 def lacks(figure, part, what):
@@ -51,25 +56,15 @@ draw("[network] upload = 1 Mbit/s; [nodes last] members = 8..8; network.download
      "[sweep] workload.w.interval = 100 ms, 20 ms, 10 ms; overlay.arity = 2, 4, 8; "
      "[plot all] x = workload.w.interval; y = latency_p99_ms; curves = overlay.arity; "
      "[plot one] x = workload.w.interval; y = latency_p99_ms; at = overlay.arity = 2")
-has("all", 'upload 1 Mbit/s; download of "last" 9 Mbit/s', "a caption names the bandwidths")
-has("all", "(5 of the 9 points)", "and counts many overloaded points")
+in_setup("all", "1 Mbit/s", "9 Mbit/s")
+has("all", "(5 of the 9 points)", "a caption counts many overloaded points")
 lacks("all", " = 20 ms", "instead of listing them")
 has("one", " = 10 ms)", "a single one is named")
 
 REPAIRED = "[protocol] kind = tree; repair = root; [plot p] y = bars(delivery_ratio); "
-draw(REPAIRED + "[protocol] heartbeat = 50 ms; [sweep] protocol.timeout = 1 s, 2 s")
-equal(caption("p").count("50 ms"), 1, "a caption names a written heartbeat once")
-draw(REPAIRED + "[sweep] network.upload = 1 Mbit/s, 2 Mbit/s")
-lacks("p", "heartbeat", "but no default")
-lacks("p", "; upload", "and no swept value")
-draw(REPAIRED + "[variant a] [variant b] network.upload = 2 Mbit/s")
-has("p", "upload 2 Mbit/s (where it applies)", "the limit of one variant is not given as that of all")
-draw(REPAIRED + "[network] rate = 3 Mbit/s; burst = 10 kB")
-has("p", "rate limit 3 Mbit/s", "a token bucket is a bandwidth, too")
-draw("[plot p] y = bars(delivery_ratio); " + "".join(
-    f"[nodes s{i}] members = {i}..{i}; network.upload = 1 Mbit/s; network.download = 2 Mbit/s; " for i in range(3)))
-equal(caption("p").count("Mbit/s"), 4, "of six limits, a caption names four")
-has("p", "and 2 further limits", "and counts the others")
+draw(REPAIRED + "[protocol] heartbeat = 50 ms; [network] rate = 3 Mbit/s; burst = 10 kB; "
+     "[variant a] [variant b] network.upload = 2 Mbit/s")
+in_setup("p", "50 ms", "3 Mbit/s", "2 Mbit/s")
 
 # ---- calls or messages ----
 
@@ -87,7 +82,7 @@ for sections, item in (CALLS, "call"), (MESSAGES, "message"), (CALLS + MESSAGES,
     said = text("plot", "out") + " ".join(caption(name) + drawn_words(name) for name in PLOTS)
     has("tail", f"Time per {item} p99", f"a figure speaks of a {item}")
     equal("or message" in said, " " in item, "and the others agree")
-has("tail", 'service time of "api" 5 ms', "a caption names the service time")
+in_setup("tail", "5 ms")
 
 # ---- labels ----
 

@@ -302,9 +302,9 @@ if shutil.which("gnuplot"):
     check(">line<" in svg and ">circle<" in svg, "figures() draws a list of files")
     banyan.run(["line.ini", "circle.ini"], set={"overlay.nodes": 7}, output="results/line+circle", update=True)
     with contextlib.redirect_stderr(io.StringIO()) as notes:
-        caption = banyan.figures(["line.ini", "circle.ini"])["summary"].caption
-    check("4 nodes" in caption and "overlay.nodes=7" in notes.getvalue(), "which mean the files, without options",
-          caption)
+        again = banyan.figures(["line.ini", "circle.ini"])["summary"].svg
+    check(again == svg and "overlay.nodes=7" in notes.getvalue(), "which mean the files, without options",
+          notes.getvalue())
 check("circle.ini:" in refused([CHAIN, write("circle.ini", CHAIN + "degree = 2\n")])
       and "no scenario" in refused([]), "errors name the file")
 
