@@ -55,7 +55,8 @@ for option in "--update", "--fresh":
         time.sleep(0.01)
     plot.send_signal(signal.SIGCONT)
     equal((plot.wait(), update.wait(), [*Path(place).glob("plots/*.*")]), (0, 0, []), f"{option} waits for the figures")
-check("20 nodes" in Path("update/earlier/1/plots/setup.md").read_text("utf-8"), "they are with their results")
+setup = " ".join(Path("update/earlier/1/plots/setup.md").read_text("utf-8").split())
+check("20 nodes" in setup, "they are with their results", setup)
 
 if SLOW:
     plot = stopped_plot("stuck")

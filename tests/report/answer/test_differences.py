@@ -92,13 +92,13 @@ def claims():
     check("claim" not in page(scenario(study + "star")), "one that holds is not")
 
     said = " ".join(page(scenario(study + "chain" + goal)).split())
-    check("Failed: claim" in said and "100 missed in far" in said.replace("| ", "")
-          and "Failed: claim, quick" not in said,
-          "and it hides no goal", said)
+    check("| chain | 2 missed | 100 missed in far |" in said and "Failed:" not in said,
+          "beside a goal, it stands in the table of goals, and only there", said)
 
     for options in [], ["--set", "case=far"]:
-        done = banyan("run", scenario(study + "star; where = case=near, case=far"), "-o", "out", "--fresh", *options)
-        check(done.returncode == 2 and "two values" in done.stderr, f"where refuses a key twice {options}", done.stderr)
+        paths = (scenario(f"{study}{variant}; where = case=near, case=far") for variant in ("star", "chain"))
+        equal([banyan("run", path, "-o", "out", "--fresh", *options).returncode for path in paths], [0, 3],
+              f"where can list two values of a key {options}")
 
 
 def unequal_middle_case():
