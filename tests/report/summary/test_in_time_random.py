@@ -12,6 +12,7 @@ from lab import SLOW, ask, check, end, equal, run, text
 
 BUCKET_WIDTH = 1 / 128
 ROUNDING = 1e-9
+CURVE_UNIT = 1e-7  # a stored curve is rounded down to this
 
 MESH = "[network] latency = uniform(10 ms, 100 ms); [overlay] kind = random-regular; degree = 4; nodes = 40; "
 FAMILIES = ("[scenario] replications = 3; [record] deliveries = yes; [variant tree] protocol.kind = tree; "
@@ -25,24 +26,25 @@ FAILURES = {
 
 
 def counted_shares(rows: Callable, run_id: int, limits: list[float]) -> list[float]:
-    """Counts the deliveries to the nodes that were up at a publication, in a stream of one window."""
+    """Counts the deliveries to the nodes that were up at a publication, in a stream of one window.  As in
+    delivery_ratio_worst, each publication has the same weight."""
     changes = rows("SELECT time_s, node, kind FROM event WHERE run = ? AND kind IN ('down', 'up') ORDER BY 1", run_id)
 
     def went_down(receiver: int, published: float, arrived: float) -> bool:
         """A copy that follows the receiver's own downtime is never in time."""
         return any(node == receiver and kind == "down" and published < time <= arrived for time, node, kind in changes)
 
-    expected, latencies = 0, []
+    shares = []
     for second in range(10):
         states = {node: kind for time, node, kind in changes if time <= second}
         receivers = {node for node in range(1, 40) if states.get(node) != "down"}
         arrivals = rows("SELECT node, delivered_s FROM delivery WHERE run = ?1 AND published_s = ?2 UNION ALL "
                         "SELECT node, delivered_s FROM arrival WHERE run = ?1 AND published_s = ?2 AND reason = 'late'",
                         run_id, second)
-        latencies += [1000 * (time - second) for node, time in arrivals
-                      if node in receivers and not went_down(node, second, time)]
-        expected += len(receivers)
-    return [sum(latency <= limit for latency in latencies) / expected for limit in limits]
+        latencies = [1000 * (time - second) for node, time in arrivals
+                     if node in receivers and not went_down(node, second, time)]
+        shares.append([sum(latency <= limit for latency in latencies) / len(receivers) for limit in limits])
+    return list(map(fmean, zip(*shares)))
 
 
 def mean_shares(rows: Callable, variant: str, limits: list[float]) -> list[float]:
@@ -62,7 +64,7 @@ def single_deliveries(what: str, failure: str) -> None:
         lows = mean_shares(rows, row["variant"], bucket_starts)
         highs = mean_shares(rows, row["variant"], bucket_ends)
         cells = list(zip(lows, row["shares"], highs))
-        check(cells and all(low - ROUNDING <= share <= high + ROUNDING for low, share, high in cells),
+        check(cells and all(low - CURVE_UNIT <= share <= high + ROUNDING for low, share, high in cells),
               f"{what}: {row['variant']} has the shares of its single deliveries", cells)
 
 
