@@ -162,6 +162,14 @@ def table():
         equal((cell["value"] < 1000, cell["verdict"], given), (True, "missed", shares), f"so has JSON, for {goal}")
 
 
+def share_at_its_limit():
+    """One of ten publications is lost.  A crash then gives the later deliveries another weight."""
+    lost = ("[overlay] kind = star; nodes = 40; [workload w] publications = 20; [failure f] kind = crash; "
+            "nodes = 1..8; at = 2.5 s; [failure l] kind = loss; loss = 100 %; at = 0.9 s; until = 1.1 s; ")
+    goals = found(lost, "within(1 s); ge; 90 %", "latency_p90_ms; le; 1 s", "within(1 s); ge; 90.0001 %")
+    equal([goal["holds"] for goal in goals], [True, True, False], "a window with exactly 90 % meets such a goal")
+
+
 def equal_shares():
     slow = ("[workload w] publications = 40; [failure s] kind = slow; nodes = 1; at = 9.5 s; until = 19.5 s; "
             "delay = 100 ms; [case mild]; [case hard] failure.s.delay = 900 ms; ")
@@ -211,6 +219,7 @@ cases()
 no_receiver()
 periods()
 table()
+share_at_its_limit()
 equal_shares()
 certain_misses()
 lines()

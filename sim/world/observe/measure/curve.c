@@ -4,7 +4,7 @@
 #include <math.h>
 
 enum {
-    WEIGHT_BITS = 24,
+    WEIGHT_BITS = 30,       /* leaves room for 17 billion deliveries in one window */
     LEAST_TOTAL = 10000000, /* of a stored curve, before its counts are reduced */
 };
 
@@ -86,6 +86,7 @@ static void window_cover(CurveWindow *window, const SparseHistogram *times)
 
 void curve_window_add(CurveWindow *window, const CurveStep *step, const SparseHistogram *latency)
 {
+    g_assert(step->expected <= UINT64_MAX - window->expected);
     window->expected += step->expected;
     window->has_departures |= step->departures.used > 0;
     window_cover(window, latency);
@@ -201,10 +202,12 @@ static uint64_t greatest_common_divisor(uint64_t a, uint64_t b)
     return b ? greatest_common_divisor(b, a % b) : a;
 }
 
-/* The share of the bucket first + i, in units of 1 / total.  It is rounded down, but not for a rounding error. */
+/* The share of the bucket first + i, in units of 1 / total.  It is rounded down, but not for the error of the weights;
+ * else a share of exactly 90 % would miss such a goal. */
 static uint64_t units_at(const Floor *lowest, uint32_t i, uint64_t total)
 {
-    return (uint64_t)(floor_before(lowest, lowest->first + i + 1) * (double)total * (1 + 1e-14));
+    double units = floor_before(lowest, lowest->first + i + 1) * (double)total;
+    return (uint64_t)(units + fmin(ldexp(units, -WEIGHT_BITS), 0.25));
 }
 
 /* The total is a multiple of a window's expected deliveries, so the shares are exact if all windows expect as many. */
