@@ -24,9 +24,9 @@ typedef struct {
     Document *document;
     Samples *samples;
     const Summary *summary;
-    const struct Goals *goals;   /* on the [expect] sections, or NULL */
-    const GArray *chosen; /* the indices (guint) of the metrics to show, the most important first */
-    guint start;          /* the sweep point that the replay shows first */
+    const struct Goals *goals; /* on the [expect] sections, or NULL */
+    const GArray *chosen;      /* the indices (guint) of the metrics to show, the most important first */
+    guint start;               /* the sweep point that the replay shows first */
     PageWhy *why;
     PageFigures *figures;
     const char *replay; /* its HTML, or NULL */

@@ -61,8 +61,7 @@ static void a_table_needs_a_limit_or_range_for_all_variants(void)
     static const Described rows[] = {
         { MET FAST, "Goals fast latency* at most 100 ms fast (ms) 97.0 met" },
         { "messages: 5 5" CHEAP, "* messages* less than 1,000 cheap 5 met" },
-        { "delivery_ratio: 1/1" EXACT GOAL(e, delivery_ratio, gt, 99.995 %),
-          "* more than 99.995 % e (%) 100.0 met" },
+        { "delivery_ratio: 1/1" EXACT GOAL(e, delivery_ratio, gt, 99.995 %), "* more than 99.995 % e (%) 100.0 met" },
         { "bytes_per_byte: 2/1 4/2" GOAL(e, bytes_per_byte, le, 3), "*(mean of the runs) at most 3 *" },
         { MET GOAL(e, latency_p99_ms, ge, 5), "none" },
         { MET GOAL(e, latency_p99_ms, eq, 97), "none" },
