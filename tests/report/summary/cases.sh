@@ -15,7 +15,7 @@ says() { shows 0 "$2" "$3" joined run "$cases/$1.ini" -j 1 "${@:4}"; }
 lacks() { ! grep -qE -- "$1" <<< "$output"; outcome $? "$2"; }
 
 # The worst window reaches a sixth: most nodes are two or three lossy hops away.
-says after-is-during ' 1[5-7]\.[0-9] .* >[0-9][0-9.,]* ' "two failures at different times are described together"
+says after-is-during ' 1[5-7]\.[0-9] .* >[0-9][0-9.,]* ' "two failures at different times are described together" --details
 says all-nodes-again ' 49\.[0-9] .* 99\.2 ' "8 of 999 nodes are deaf after a partition" \
     --set scenario.answer=delivery_ratio_end
 says at-least-rounds-up ' 98\.6 ' "14 of 1,000 nodes are deaf"
@@ -57,10 +57,10 @@ for command in "run two.ini -o r" "compare r" "verify small.ini --replications 2
     [ "$(sqlite3 :memory: "SELECT DISTINCT value ->> 'metric' FROM json_each(CAST(readfile('out') AS TEXT), '$.comparisons')")" = hops_mean ]
     outcome $? "${words[0]}: JSON"
     for format in markdown md; do
-        shows 0 '\| [0-9]\.[0-9]{2} \|' "${words[0]}: $format" "$BANYAN" "${words[@]}" $format
+        shows 0 '\| [0-9]\.[0-9]{2} (\([^|]*\) )?\|' "${words[0]}: $format" "$BANYAN" "${words[@]}" $format
     done
     for format in latex tex; do
-        shows 0 '& [0-9]\.[0-9]{2} &' "${words[0]}: $format" "$BANYAN" "${words[@]}" $format
+        shows 0 '& [0-9]\.[0-9]{2}( &|\\makebox.*\(.*\))' "${words[0]}: $format" "$BANYAN" "${words[@]}" $format
     done
     shows 2 "did you mean 'csv'" "${words[0]}: an unknown format" "$BANYAN" "${words[@]}" csw
 done

@@ -24,11 +24,11 @@ async function quiet(name) {
     result(!ids.length, `${name}: every id is unique`, ids);
 }
 
-/* The page has the table that `banyan run` prints. */
+/* The page has the table that `banyan run --details` prints.  Beside its value, "same in all runs" is shorter. */
 async function sameAnswer(name) {
     const paragraphs = fs.readFileSync(path.join(directory, `${name}.txt`), "utf8").split("\n\n"), plain = (words) => words.replace(/\s+/g, " ").trim();
     const cells = await browser.run(`return [...document.querySelector("#section-results table").querySelectorAll("td")].map((cell) => cell.textContent)`);
-    const missing = cells.filter((cell) => !plain(paragraphs.join(" ")).includes(plain(cell)));
+    const missing = cells.filter((cell) => !plain(paragraphs.join(" ")).includes(plain(cell).replace(/^same in all runs$/, "in all runs")));
     result(cells.length && !missing.length && plain(paragraphs[0]).startsWith(`Scenario ${plain(await text("#section-set-up dd"))}`), `${name}: scenario and table are those of banyan run`, missing);
     const [listed, titles] = await browser.run(`return [[...document.querySelectorAll("nav a")].map((a) => document.querySelector(a.hash + " h2")),
         [...document.querySelectorAll("h2")]].map((all) => all.map((e) => e.textContent))`);

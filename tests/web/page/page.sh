@@ -18,7 +18,7 @@ scenarios=$here/../../../scenarios
 page() {
     local name=$1 scenario=$2
     shift 2
-    COLUMNS=80 "$banyan" run "$scenarios/$scenario.ini" -o "$work/$name" "$@" >"$work/$name.txt" 2>"$work/said"
+    COLUMNS=80 "$banyan" run "$scenarios/$scenario.ini" -o "$work/$name" --details "$@" >"$work/$name.txt" 2>"$work/said"
     [[ $? = [03] ]] || { sed 's/^/# /' "$work/said"; echo "Bail out! $scenario failed"; exit 1; }
 }
 write() {
