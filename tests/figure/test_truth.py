@@ -35,7 +35,7 @@ POOLED = {"all_messages_per_delivery", "messages_per_delivery", "bytes_per_byte"
 PERCENTILES = {"latency_p50_ms": ("latency", 50), "latency_p99_ms": ("latency", 99),
                "latency_worst_p99_ms": ("latency_worst", 99)}
 UNITS = {"%": 100, "ms": 1, "s": 1e-3, "thousand": 1e-3, None: 1}
-NAMES = re.compile("p50|p99|back at 99 %")      # the digits in the names of metrics
+NAMES = re.compile("p50|p99|back at 99 %|worst 10 s")      # the digits in the names of metrics
 seen = collections.Counter()
 
 
