@@ -40,7 +40,7 @@ check(in_order(split, "split", "30 %", "2 s", "3 s") and "crash" not in split, "
 check(in_order(crash, "mass crash", "25 %", "4 s") and "partition" not in crash, "and its label", crash)
 check(in_order(lossy, "lossy", "5 %") and one_line(output.split("Cases")[0]).count("%") == 0,
       "only its line has the loss of a case", output)
-check(in_order(output.split("\n\n")[2], *LABELS), "the table keeps the order", output)
+check(in_order(output.split("\n\n")[1], *LABELS), "the table keeps the order", output)
 
 compared = screen("compare", STUDY)
 check(in_order(compared.split("\n\n")[1], *LABELS), "so does that of compare", compared)
@@ -50,7 +50,7 @@ check(in_order(text("why", "out").split("--point")[1], *LABELS), "why names the 
 check(in_order(text("why", "out", "--point=1"), "Why deliveries", "mass crash"), "and the one that it explains")
 
 swept = screen("run", STUDY | {"sweep": {"failure.storm.fraction": "10 %, 40 %"}})
-check(in_order(swept.split("\n\n")[2], "crashed", *LABELS),
+check(in_order(swept.split("\n\n")[1], "crashed", *LABELS),
       "a swept key of one case keeps its heading, and the order of the cases", swept)
 
 changed = screen("run", BASE | VARIANTS | {
