@@ -103,19 +103,21 @@ def has_cut_cost(row, results):
 
 def is_partial(text, row, results):
     """True for such a cost, and for a latency that leaves out over 1 % of the deliveries, apart from those of receivers
-    that departed."""
+    that departed.  It does not leave out late copies."""
     if row["metric"] == METRICS[2]:
         return has_cut_cost(row, results)
     if row["metric"] != latency_of(text):
         return False
 
+    phase, whole = (name.replace("delivery", "arrival") if "deadline" in text else name
+                    for name in (headline_of(text), METRICS[0]))
     db = sqlite3.connect(results / "results.db")
     runs = db.execute("""
         SELECT phase.value, phase.numerator, whole.denominator - whole.numerator - departed.value FROM run
         JOIN metric AS phase ON phase.run = id AND phase.name = ?
-        JOIN metric AS whole ON whole.run = id AND whole.name = 'delivery_ratio'
+        JOIN metric AS whole ON whole.run = id AND whole.name = ?
         LEFT JOIN metric AS departed ON departed.run = id AND departed.name = 'missed_by_departure' AND departed.value
-        WHERE variant = ? AND point = ? AND phase.value NOTNULL""", (headline_of(text), row["variant"], row["point"]))
+        WHERE variant = ? AND point = ? AND phase.value NOTNULL""", (phase, whole, row["variant"], row["point"]))
     shares = [ratio if other_misses is None or not delivered else max(ratio, delivered / (delivered + other_misses))
               for ratio, delivered, other_misses in runs]
     db.close()

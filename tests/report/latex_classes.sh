@@ -8,7 +8,9 @@ command -v pdflatex > /dev/null || { echo "1..0 # SKIP pdflatex is not installed
 # shellcheck source=tests/figure/functions
 . "$here/../figure/functions"
 
-printf '%s\n' '[scenario]' 'title = Große Netze in Łódź' 'replications = 3' '[network]' 'latency = uniform(10 ms, 100 ms)' \
+printf '%s\n' '[scenario]' 'title = Große Netze in Łódź' 'replications = 3' \
+    'answer = latency_p50_ms, latency_p99_ms, hops_mean, messages_per_delivery, bytes_per_byte' \
+    '[network]' 'latency = uniform(10 ms, 100 ms)' \
     '[overlay]' 'kind = ring' 'nodes = 20' '[protocol]' 'kind = flood' '[workload w]' 'kind = publish' '[sweep]' \
     'network.loss = 0 %, 10 %' > s.ini
 "$BANYAN" run s.ini -j 1 -o r --format tex > run.tex && "$BANYAN" compare r --format tex > compare.tex
