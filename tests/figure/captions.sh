@@ -74,9 +74,9 @@ lacks "$plots/FIFO-violations.caption.md" record "a caption has no advice for th
 draw relay 'kind = chain' '[group g]' 'members = 0, 5, 9' "${overlay[@]}" '[variant v]' 'workload.w.group = g'
 has "$plots/o.svg" 'not a member' "relays outside a group are explained"
 
-draw absent 'kind = ring' '[nodes a]' 'members = 3' '[metric m]' 'of = deliveries[group.unknown]' 'per = messages' \
+draw absent 'kind = ring' '[nodes a]' 'members = 3' '[metric m]' 'of = events[workload.w]' 'per = messages' \
     '[metric fine]' 'of = bytes' 'per = messages' '[expect e]' 'metric = events[nodes.a]' 'op = gt' 'value = 0'
-has said 'note: [^ ]* \[metric m\] has no value.* deliveries\[group.unknown\]; the runs have deliveries, ' \
+has said 'note: [^ ]* \[metric m\] has no value.* events\[workload.w\]; the runs have events' \
     "a [metric] without a value says why"
 has said '\[expect e\] has no value.* events\[nodes.a\]; the runs have events' "and so does an [expect]"
 lacks said 'metric fine' "one with a value has no note"

@@ -61,7 +61,7 @@ shows 0 '500 kbit/s [0-9.]+! .* 1 Mbit/s [0-9.]+! .* 2 Mbit/s 100\.0 ' "marks fo
 says wide-interval ' 87\.[0-9] to 96\.[0-9] ' "a wide interval near 100 % is printed"
 for format in latex markdown; do
     "$BANYAN" run "$cases/wide-interval.ini" --format $format 2> /dev/null > out
-    grep -q ' 87\.[0-9] to 96\.[0-9] ' out && ! grep -qE '±|\\pm' out; outcome $? "one notation in $format"
+    grep -q '(87\.[0-9] to 96\.[0-9])' out && ! grep -qE '±|\\pm' out; outcome $? "one notation in $format"
 done
 
 # ---- too few runs ----
