@@ -167,19 +167,21 @@ says(0, "−33 to −33", "nor are their differences", "compare", "out", "--metr
 
 # ---- a goal counts misses
 
-for name, status in ("latency_p99_ms", 3), ("percentile(99.9 %)", 3), ("latency_p50_ms", 0):
+# In a window, the p99 is that of the arrivals.  Other percentiles come from the curve, which never reaches 99.9 %.
+for name, status, is_fast in ("latency_p99_ms", 3, True), ("percentile(99.9 %)", 3, None), ("latency_p50_ms", 0, True):
     scenario(STUDIES["a tree that loses"][0] + GOAL.format(name, "le", "500 ms"))
     done = banyan("run", "s.ini", "-o", "goal", "--fresh")
     with open("goal/summary.json", encoding="utf-8") as file:
         verdict = json.load(file)["expectations"][0]
-    equal((done.returncode, verdict["observed"] < 500), (status, True), f"a tree that loses: the goal on {name}")
+    equal((done.returncode, verdict["observed"] and verdict["observed"] < 500), (status, is_fast),
+          f"a tree that loses: the goal on {name}")
 
 ratio = query("goal")("SELECT mean FROM summary WHERE metric = 'delivery_ratio'")[0][0]
 near(verdict["share_in_time"], ratio, "all that arrive are in time", absolute=0.002)
 
 LOSSY = UNIFORM + "loss = 2 %\n" + TREE + NEWS + GOAL.format("latency_p99_ms", "le", "500 ms")
-says(3, "% arrive within 500 ms", "the sentence names the share", "run", scenario(LOSSY), "-o", "goal", "--fresh")
-says(3, "% arrive within 500 ms", "tune finds no setting", "tune", scenario(LOSSY + "[sweep]\noverlay.arity = 3, 4\n"),
+says(3, "% in time", "the cell names the share", "run", scenario(LOSSY), "-o", "goal", "--fresh")
+says(3, "% in time", "tune finds no setting", "tune", scenario(LOSSY + "[sweep]\noverlay.arity = 3, 4\n"),
      "-o", "tuned", "-j", 1)
 
 CHURN = "[failure c]\nkind = churn\nsession = exponential(5 s)\ndowntime = exponential(1 s)\n"

@@ -31,39 +31,52 @@ CALLS = Path(HERE, "studies/call-or-queue.ini").read_text(encoding="utf-8").part
 [variant outage]\n[variant healthy]\nfailure.outage.nodes = 2\n"""
 
 
-def time_to(percent, runs):
-    """Each run is a list of times, in which a miss is infinite."""
-    times = sorted(time for times in runs for time in times)
-    return times[math.ceil(Fraction(percent * len(times), 100)) - 1]
+def time_to(percent, groups):
+    """Each group is a list of times, in which a miss is infinite.  All groups have the same weight."""
+    share = 0
+    for time, size in sorted((time, len(times)) for times in groups for time in times):
+        share += Fraction(1, size * len(groups))
+        if share >= Fraction(percent, 100):
+            return time
+    raise AssertionError("the weights add up to 1")
 
 
-def check_times(what, runs_of):
+def pooled(groups):
+    return [[time for times in groups for time in times]]
+
+
+def check_times(what, groups_of):
     table = read(text("compare", "out", "--format", "md")).table
     for row, cells in zip(ask("compare", "out")["times"]["rows"], table.rows, strict=True):
         for percent in 50, 99:
-            wanted = time_to(percent, runs_of(row["variant"]))
-            cell = dict(zip(table.headings, cells)).get(f"time to {percent} % (ms)", "–")
+            wanted = time_to(percent, groups_of(row["variant"]))
+            cell = next((cell for heading, cell in zip(table.headings, cells)
+                         if f"time to {percent} % (ms)" in heading), "–")
             got = row[f"time_to_{percent}_ms"] or math.inf, math.inf if cell == "–" else number(cell)[0]
             check(all(math.isclose(time, wanted, rel_tol=0.015) for time in got),
                   f"{what}: {row['variant']} reaches {percent} % after {wanted:.1f} ms", got)
 
 
 def latencies(rows, run_id):
-    times = []
+    """Yields the times of each publication."""
     for second in SECONDS:
         down = {node for node, in rows("SELECT node FROM event WHERE run = ? AND kind = 'down' AND time_s <= ?",
                                        run_id, second)}
         arrivals = dict(rows("SELECT node, delivered_s FROM delivery WHERE run = ?1 AND published_s = ?2 UNION "
                              "SELECT node, delivered_s FROM arrival WHERE run = ?1 AND published_s = ?2",
                              run_id, second))
-        times += [1000 * (arrivals.get(node, math.inf) - second) for node in set(range(1, NODES)) - down]
-    return times
+        yield [1000 * (arrivals.get(node, math.inf) - second) for node in set(range(1, NODES)) - down]
 
 
 def deliveries(what, failure):
+    """After a failure in mid-stream, the times are those of the curve, in which publications have equal weights."""
+    def groups_of(variant):
+        runs = rows("SELECT id FROM run WHERE variant = ?", variant)
+        publications = [times for run_id, in runs for times in latencies(rows, run_id)]
+        return publications if "at = 2.5 s" in failure else pooled(publications)
+
     rows = run(scenario(FAMILIES + failure), "-j", 1)
-    check_times(what, lambda variant: [latencies(rows, run_id)
-                                       for run_id, in rows("SELECT id FROM run WHERE variant = ?", variant)])
+    check_times(what, groups_of)
 
 
 def call_times(trace):
@@ -78,7 +91,7 @@ def call_times(trace):
 
 def calls():
     run(write("calls.ini", CALLS + "[record]\ntrace = t.tsv\n"), "-j", 1, "--replications", 3)
-    check_times("calls", lambda variant: list(map(call_times, Path("out").rglob(f"t-{variant}-*.tsv"))))
+    check_times("calls", lambda variant: pooled(map(call_times, Path("out").rglob(f"t-{variant}-*.tsv"))))
 
     run(write("calls.ini", CALLS + "[rpc-client other]\nprocesses = shop\nrpc = orders\ncalls = 5\n"), "-j", 1)
     table = read(text("compare", "out", "--format", "md")).table
@@ -92,7 +105,7 @@ def without_histogram():
         db.execute("DELETE FROM histogram WHERE name LIKE 'latency%'")
 
     table = read(text("compare", "out", "--format", "md")).table
-    check("99th percentile" in table.headings[3] and table.rows[0][3].endswith("*"),
+    check("99th percentile" in table.headings[5] and table.rows[0][5].endswith("*"),
           "without histograms, the p99 stands for the times", table)
     equal(ask("compare", "out").get("times"), None, "nor in JSON")
 
