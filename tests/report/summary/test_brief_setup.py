@@ -124,7 +124,8 @@ def a_caption_names_the_failures():
     text("plot", "out")
 
     table = words(Path("out/plots/summary.table.md").read_text(encoding="utf-8"))
-    equal(re.findall(r"node (\d) crashes[^;(]*(\(in b\))?", table), [("2", ""), ("3", ""), ("4", ""), ("5", "(in b)")],
+    equal(re.findall(r"[Nn]ode (\d) crashes[^;(]*(\(in b\))?", table),
+          [("2", ""), ("3", ""), ("4", ""), ("5", "(in b)")],
           "a caption has the failures of all variants, and says which has a further one")
 
 
