@@ -67,7 +67,8 @@ class Multicast:
         results = run()
         headline = list(results.draw())
         has_ratio = "ratio" in headline[0]  # the figure lacks it if no receiver is up
-        ratio, time = headline[:2] if has_ratio else ("delivery_ratio_worst", headline[0])
+        ratio = headline[0] if has_ratio else "delivery_ratio_worst"
+        time = next(metric for metric in headline if "ratio" not in metric)
         points = sorted({point for _, point in results.runs}, key=swept_value)
 
         found = {

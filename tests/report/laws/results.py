@@ -76,8 +76,9 @@ def numbers(line):
 
 
 def shows(text, variant, value):
-    """True if a line of the variant has this number.  A large one may be in seconds instead of milliseconds."""
+    """True if a line of the variant, or below its name, has this number.  A large one may be in seconds."""
     lines = " ".join(line for line in text.splitlines() if re.search(rf"(^|\| |  ){variant} ", line))
+    lines += " " + " ".join(re.findall(rf"^variant: {variant}\n((?:(?!variant: ).+\n)+)", text, re.M))
     scales = (1, 1e-3) if value > 1000 else (1,)
     return any(abs(value * scale - printed) <= max(unit, ROUNDING * abs(printed))
                for printed, unit in numbers(lines) for scale in scales)
