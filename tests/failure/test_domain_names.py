@@ -62,7 +62,7 @@ OUTAGE = ("[network] sites = 4; [overlay] kind = kary-tree; arity = 4; nodes = 1
           "[failure f] kind = region; place = 2; at = 3 s; until = 6 s; ")
 printed(OUTAGE + "[plot outage] x = time; y = delivery_ratio")
 text("plot", "out")
-check("site 2 (25 nodes) crashes" in caption("outage"), "a caption names a site by its number", caption("outage"))
+check("Site 2 (25 nodes) crashes" in caption("outage"), "a caption names a site by its number", caption("outage"))
 check("site 2 (25 nodes) crashes" in words(Path("out/plots/outage.svg").read_text("utf-8")), "so does the figure")
 
 printed(f"{TREE}{CRASH}{RACKS}count = 1; [plot map] x = overlay")

@@ -73,7 +73,7 @@ subprocess.run([BANYAN, "plot", "out", "-o", "python"], env={**os.environ, "BANY
 equal({path.stem for path in pathlib.Path("python").glob("*.svg")}, {*own, "summary-2"},
       "banyan.figures() gets no further figures, so that its list can be unpacked")
 
-for name, titles in {"whole": {"hops, mean per delivery", "latency p99 (ms)"},
+for name, titles in {"whole": {"hops, mean per delivery", "latency p99, whole stream (ms)"},
                      "each": {"hops, mean", "delay (p99, ms)"},
                      "split": {"hops", "delay"}, "one": {"hops, mean"}}.items():
     check(titles <= set(labels(name)), f"y-label: {name}", labels(name))

@@ -105,7 +105,7 @@ def lower_bounds():
     shows("or in choose", r'"mesh-pull" is cheaper, but not proven.*lower bound',
           said(f"{gap}; op = le; value = 5000; [expect most]; metric = delivery_ratio_stayed; op = ge; value = 50 %",
                command="choose"))
-    shows("no delivery ratio can exceed 100 %", r">\d.* 1 of 1",
+    shows("no delivery ratio can exceed 100 %", r"from 1 % to 100 % e \(%\) >[\d.]+ met",
           said(f"drain = 15 ms; {FIXED}; {TREE}; {ONE}; [expect e]; metric = delivery_ratio; op = within; "
                "value = 1 % .. 100 %"), never="not proven")
     shows("a lower bound proves a lower limit", " 1 of 1", said(f"{gap}; op = ge; value = 100"), never="not proven")
