@@ -60,7 +60,7 @@ def constant_difference(runs, p, is_significant):
 
     shown = terminal_rows(call(text, "compare", "--details").stdout)[0]
     need("+46.2" in shown and "exact" not in shown and (shown[-1] == "ring") == is_significant, shown)
-    says(text, must=r"53\.8 +[a-z]", never="exact")
+    says(text, must=r"53\.8 +\(in all runs\)", never="exact")
 
 
 case("equal/two-pairs", constant_difference, 2, p=0.5, is_significant=False)

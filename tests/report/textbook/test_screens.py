@@ -53,7 +53,7 @@ case("words/failure-at-0", says, scenario(fail="crash; nodes = 1; recover-after 
                                           more="[sweep]; failure.f0.at = 0 s, 0.5 s"),
      must=r" 0 s 72\.3 .* 0\.5 s 76\.9 ")
 case("words/earlier-root", earlier_release, ROOT, must="0.9.0.*--update", never="to 9 s")
-case("words/earlier-inner", earlier_release, INNER, must=r"53\.8 [a-z]", never="exact|source was down")
+case("words/earlier-inner", earlier_release, INNER, must=r"53\.8 \(in all runs\)", never="exact|source was down")
 case("words/nothing-fails", says, scenario(fail="crash; at = 9.5 s", more="[sweep]; failure.f0.count = 0, 1"),
      never=r"\d#")
 case("words/compare-root-at-0", says, scenario("tree ring", fail="crash; nodes = 0"), "compare", must=r" 0\.0 ")
