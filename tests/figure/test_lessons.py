@@ -82,7 +82,9 @@ def accept_waits_for_the_handshake():
 def the_channel_delivers_again():
     lesson("mq-leaf-hub-hq")
     equal([name.split(",")[0] for name in texts()[:3]], ["LEAF", "HUB", "HQ"], "the lifelines name the queue managers")
-    in_order(["link cut", "channel broken", "link repaired", "discarded", "init HUB.TO.HQ", "data ORDERS", "confirmed"],
+
+    # The broken connection resends after 220 ms, and doubles that wait: at 1005 + 15 * 220 ms, the new one is in use.
+    in_order(["link cut", "channel broken", "link repaired", "init HUB.TO.HQ", "data ORDERS", "confirmed", "discarded"],
              texts(), "the chart goes on until HQ confirms a batch, and explains the loss after the repair")
 
 
