@@ -41,7 +41,7 @@ static World *world_of(const char *keys, const char *tail)
 {
     g_test_message("%s %s", keys, tail);
     World *world = staged_new("scenario.cost-window = stream;workload.w.start = 1 s", keys);
-    world->seen.all = (Deliveries){ .deliveries = 100, .useful = 100, .sent[MESSAGE_PAYLOAD] = 100 };
+    world->seen.all = (Deliveries){ .deliveries = 100, .hops.count = 100, .useful = 100, .sent[MESSAGE_PAYLOAD] = 100 };
 
     Margins *margins = world->observers.margins;
     margins->counts[PART_ALL] = world_new(world, StepCounts *, margins->steps->len);
@@ -214,6 +214,7 @@ static void the_costs_leave_out_what_is_outside(void)
     world->seen.all = (Deliveries){
         .sent = { 20, 20 }, .bytes = { 900, 900 }, .payload = 20, .deliveries = 10, .delivered = 10, .useful = 70
     };
+    world->seen.all.hops.count = 10; /* the first copies */
     world->seen.segment_bytes = 100;
     world->seen.copies = 20;
     send_late_messages(world);
