@@ -9,7 +9,7 @@ BANYAN=$(realpath "${BANYAN:-./banyan}")
 joined() { "$BANYAN" "$@" 2>&1 | tr -s '\n ' ' '; return "${PIPESTATUS[0]}"; }
 
 shows 0 ' flood is the cheapest setting that meets' "a goal on a p99 needs 99 % of the nodes" joined tune "$cases/p99-goal.ini" -j 1
-shows 3 'No setting .* % arrive within' "if none has them, tune says so" \
+shows 3 'No setting .* misses 9[0-9.]* % in time' "if none has them, tune says so" \
     joined tune "$cases/p99-goal.ini" -j 1 --fresh --set protocol.kind=tree --set network.loss=1%
 shows 3 'is not met: 93\.9 % arrive within' "and so does run" joined run "$cases/p99-goal.ini" -j 1 --format none
 shows 0 '^note: .*ranking by delivery ratio .*"plumtree" is now above "gossip".* other random seeds' "sensitivity watches the metric of run" \
