@@ -17,7 +17,7 @@ static void describe(Samples *samples, GString *out)
     g_autoptr(Document) document = document_new();
     Doubts *doubts = doubts_new(overview->study, overview->goals);
     course_add(document, overview, overview->subjects->pdata[0], doubts);
-    doubts_conclude(doubts, document);
+    doubts_conclude(doubts, document, false);
     describe_document(document, out);
 }
 
