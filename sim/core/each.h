@@ -1,10 +1,15 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* A loop over the items of a GPtrArray. */
+/* Loops over the arrays of GLib, for code that does not need the index.  `Type` can begin with const, and `array` is
+ * evaluated in each round.  The outer loop of each macro only declares the index, so `break` works as usual. */
 #pragma once
 #include <glib.h>
 
-/* Runs the next statement for each `const Type *item` of the array, which must not contain NULL.  The outer loop only
- * declares the index. */
+/* Runs the next statement for each `Type *item` of a GPtrArray, which must not contain NULL. */
 #define FOR_POINTERS(Type, item, array) \
     for (guint item##_at = 0, item##_once = 1; item##_once; item##_once = 0) \
-        for (const Type *item; item##_at < (array)->len && (item = (array)->pdata[item##_at]); item##_at++)
+        for (Type *item; item##_at < (array)->len && (item = (array)->pdata[item##_at]); item##_at++)
+
+/* Runs the next statement for each element of a GArray of Type.  `item` points to the element. */
+#define FOR_ITEMS(Type, item, array) \
+    for (guint item##_at = 0, item##_once = 1; item##_once; item##_once = 0) \
+        for (Type *item; item##_at < (array)->len && (item = &g_array_index(array, Type, item##_at), 1); item##_at++)

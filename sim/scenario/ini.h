@@ -45,7 +45,7 @@ typedef struct Ini {
 } Ini;
 
 /* Runs the next statement for each Section of an array, such as Ini.sections. */
-#define FOR_SECTIONS(section, sections) FOR_POINTERS(Section, section, sections)
+#define FOR_SECTIONS(section, sections) FOR_POINTERS(const Section, section, sections)
 
 /* Runs the next statement for each entry of a section.  The statement must not add or remove any there. */
 #define FOR_ENTRIES(entry, section) \
