@@ -4,10 +4,10 @@
 #pragma once
 #include <glib.h>
 
-/* Runs the next statement for each `Type *item` of a GPtrArray, which must not contain NULL. */
+/* Runs the next statement for each `Type *item` of a GPtrArray, also for NULL. */
 #define FOR_POINTERS(Type, item, array) \
     for (guint item##_at = 0, item##_once = 1; item##_once; item##_once = 0) \
-        for (Type *item; item##_at < (array)->len && (item = (array)->pdata[item##_at]); item##_at++)
+        for (Type *item; item##_at < (array)->len && (item = (array)->pdata[item##_at], 1); item##_at++)
 
 /* Runs the next statement for each element of a GArray of Type.  `item` points to the element. */
 #define FOR_ITEMS(Type, item, array) \
