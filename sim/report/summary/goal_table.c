@@ -89,7 +89,8 @@ static guint add_value(Table *table, const Samples *samples, const Expect *goal,
     const GoalCondition *worst = &cell->worst;
     RowId row = worst->row;
     if (isnan(worst->observed.value)) {
-        table_add(table, worst->lacks_receivers ? "no receiver" : "no value");
+        /* Without the colon, the cell would read "no receiver missed". */
+        table_add(table, worst->lacks_receivers ? "no receiver:" : "no value:");
         return 0;
     }
 
@@ -202,7 +203,7 @@ static void explain_misses(Table *table, const Goals *goals, const Goal *goal)
     table_note(table, "", "\"%s\" is missed: %s.", goal->expect->name, list);
 }
 
-/* Returns " only in burst by tree and mesh", for the variants from `first` on that have its text in `cases`.  Empties these
+/* Returns " by tree and mesh only in burst", for the variants from `first` on that have its text in `cases`.  Empties these
  * texts.  Free the result. */
 static char *take_same_cases(const Samples *samples, GPtrArray *cases, guint first)
 {
@@ -216,10 +217,11 @@ static char *take_same_cases(const Samples *samples, GPtrArray *cases, guint fir
     }
 
     g_autofree char *list = layout_list(names);
-    return g_strconcat(own, cases->len > 1 ? " by " : NULL, list, NULL);
+    return cases->len > 1 ? g_strconcat(" by ", list, own, NULL) : g_steal_pointer(&own);
 }
 
-/* Returns what a cell does not say about its cases, as " only in burst" or " most in burst"; or "".  Free the text. */
+/* Returns what a cell does not say about its cases, as " only in burst" or " in each case (worst: burst)"; or "".
+ * Free the text. */
 static char *unnamed_cases_text(const Samples *samples, const GoalCell *cell, bool names_cases)
 {
     g_autofree char *some = missed_cases_text(samples, cell);
@@ -227,10 +229,11 @@ static char *unnamed_cases_text(const Samples *samples, const GoalCell *cell, bo
         return names_cases ? g_strdup("") : g_strconcat(" only", some, NULL);
 
     RowId worst = cell->worst.row;
+    double value = samples_value(samples, worst, cell->worst.metric);
     for (guint point = 0; cell->missed_cases > 1 && point < samples->points->len; point++)
-        if (fabs(samples_value(samples, (RowId){ worst.variant, point }, cell->worst.metric) -
-                 samples_value(samples, worst, cell->worst.metric)) > 0)
-            return g_strconcat(" most in ", case_name(samples, worst), NULL);
+        if (cell->worst.lacks_receivers ||
+            fabs(samples_value(samples, (RowId){ worst.variant, point }, cell->worst.metric) - value) > 0)
+            return g_strdup_printf(" in each case (worst: %s)", case_name(samples, worst));
     return g_strdup("");
 }
 

@@ -20,7 +20,7 @@ for metric, op, value, is_missed in [
         ("delivery_ratio", "ge", "99 %", True), ("within(100 ms)", "ge", "99 %", True),
         ("delivery_ratio_before", "ge", "99 %", True), ("messages", "le", "1000", False)]:
     said = screen(STREAM + CRASH + f"[expect g] metric = {metric}; op = {op}; value = {value}; " + VARIANTS)
-    equal([said.count("all no receiver missed"), said.count("receiver no receiver")], [is_missed, 0],
+    equal([said.count("all no receiver: missed"), said.count("receiver no receiver")], [is_missed, 0],
           f"{metric}: the dead stream misses a goal on deliveries or their times")
 
 said = screen(STREAM + CRASH + "[expect g] metric = latency_p99_ms; op = le; value = 100 ms; of = all; " + VARIANTS)

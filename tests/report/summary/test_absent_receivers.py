@@ -1,5 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Receivers crash at 3.5 s, after four of ten publications have reached them."""
+import re
+
 from by_hand import scenario
 from document_reader import markdown_notes, markdown_tables
 from lab import banyan, check, end, equal
@@ -28,6 +30,17 @@ def all_nodes_crash():
     check("no receiver was up for 6 of 10 publications" in unstored, "also without stored results", unstored)
 
 
+def beside_other_rows():
+    """Without its middle node, the chain misses deliveries, so its latency has a star of another meaning."""
+    done = shown("[case middle] failure.f.nodes = 1; failure.f.recover-after = 2 s; [case all] failure.f.nodes = 1, 2")
+    table = markdown_tables(done.stdout)[0]
+    equal(table.rows[1][3:5], ["100.0*", "no receiver"], "after a number, a cell gives its reason again")
+
+    named = re.findall(r'In "(.*?)"', " ".join(markdown_notes(done.stdout)))[:2]
+    words = [re.findall(r"\w+", heading) for heading in (*named, table.headings[3], table.headings[5])]
+    equal(words[:-2], words[-2:], "two notes with one mark name their columns as the table does")
+
+
 def node_set_crashes():
     document = shown("nodes = 2; recover-after = 2 s").stdout
     equal(markdown_tables(document)[-1].rows[0][:2], ["100.0*", "100.0"], "only the crashed set is marked")
@@ -40,6 +53,7 @@ def node_set_is_source():
 
 
 all_nodes_crash()
+beside_other_rows()
 node_set_crashes()
 node_set_is_source()
 end()

@@ -91,7 +91,7 @@ static void the_interval_proves_a_hit_or_a_miss(void)
         { "latency_p99_ms: 5" EXACT FAST, "* 5.00 met" },
         { "latency_p99_ms: 500" EXACT FAST, "* 500 missed" },
         { "fifo_violations: 0 1" GOAL(e, fifo_violations, le, 0), "* 0.500 missed" },
-        { "messages: 1 1" FAST, "* no value missed" },
+        { "messages: 1 1" FAST, "* no value: missed" },
         { "outage_ms: 5*3; recovered_share: 1 0 1" GOAL(e, outage_ms, le, 9),
           "* missed *is missed: 1 of 3 runs never recover." },
         { "outage_ms: 50*3; recovered_share: 1 0 1" GOAL(e, outage_ms, le, 9), "* >50.0 missed > *" },

@@ -6,7 +6,7 @@ import shutil
 import subprocess
 
 from document_reader import markdown_tables
-from lab import banyan, check, end, equal, text, write
+from lab import banyan, check, end, equal, says, text, write
 
 HEAD = """[scenario]
 replications = 2
@@ -47,7 +47,7 @@ equal([[cell.replace(".0", "") for cell in row] for row in table.rows],
       "a cell has the worst value of its cases, and the design that meets all goals comes first")
 check(re.search(r'\*\*near:.* at most 100.ms.*, in case "near"\n- \*\*one:[^"]*\n', done.stdout),
       "a list gives the limit of each goal, and its case", done.stdout)
-check(re.search(r'"one" .* only in far by chain\.\s+"two" .* only in 2 cases by chain', done.stdout),
+check(re.search(r'"one" .* by chain only in far\.\s+"two" .* by chain only in 2 cases', done.stdout),
       "a note has the cases for which the cells have no room", done.stdout)
 check(done.returncode == 3 and re.fullmatch(r".* one and two\n", done.stderr), "one line names the missed goals",
       done.stderr)
@@ -63,6 +63,9 @@ few = banyan("run", "few.ini", "--format", "markdown").stdout
 equal(markdown_tables(few)[-1].rows[0][2], "missed in far", "with fewer goals, the cell names its case")
 equal(["No variant meets" in document for document in (done.stdout, few)], [False, True],
       "one line says if no variant meets all goals")
+
+write("each.ini", HEAD + DESIGNS + goal("one", "latency_max_ms", "50 ms"))
+says(3, "by chain in each case (worst: far)", "a note names the worst of the cases if all miss", "run", "each.ini")
 
 write("sweep.ini", HEAD + DESIGNS + goal("one", "latency_max_ms", 500) + "[sweep]\noverlay.nodes = 4, 11\n")
 check("cells" not in json.loads(banyan("run", "sweep.ini", "--format", "json").stdout)["expectations"][0],
