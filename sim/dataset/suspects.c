@@ -2,6 +2,7 @@
 /* These are reported:
  *
  * - a name that has `...`, an inner `=`, or only punctuation;
+ * - a word for a missing value, such as n/a or NaN;
  * - a name that contains two other nodes (a/b), one after a bracket or quote (f(a)), or one with only punctuation
  *   ($a).  The marks - _ . : and a final ' count as letters here;
  * - a name that has two quotes, or that ends with a closing bracket or one of : ; =, unless all names end alike;
@@ -32,7 +33,7 @@ static bool is_punctuation(const char *name)
 /* Nearly all files have only such names, and need no further look. */
 static bool is_plain(const char *name)
 {
-    if (!g_ascii_isalnum(*name))
+    if (!g_ascii_isalnum(*name) || cell_is_missing(name))
         return false;
 
     while (g_ascii_isalnum(*name) || *name == '_' || *name == '-' || (*name == ':' && name[1]) ||
@@ -103,7 +104,8 @@ static bool contains_nodes(GHashTable *nodes, const char *name)
 static bool is_suspect(GHashTable *nodes, const char *name, bool all_end_alike)
 {
     bool is_assignment = strchr(name, '=') && last_byte(name) != '='; /* Base64 ends with this mark */
-    if (is_shortened(name) || is_punctuation(name) || is_assignment || contains_nodes(nodes, name))
+    if (is_shortened(name) || is_punctuation(name) || cell_is_missing(name) || is_assignment ||
+        contains_nodes(nodes, name))
         return true;
     return !all_end_alike && (ends_with_syntax(name) || has_two_quotes(name));
 }
@@ -141,18 +143,24 @@ char *suspects_note(char *const *names, guint count, const char *short_row, cons
         g_string_append_printf(note, "%s; if so, remove that line%s", short_row, suspects->len ? "; also " : "");
 
     bool has_gap = false;
+    bool are_missing_values = true;
     for (guint i = 0; i < suspects->len; i++) {
         const char *name = suspects->pdata[i];
         has_gap |= is_shortened(name);
+        are_missing_values &= cell_is_missing(name) && !is_punctuation(name);
         if (i < NAMES_SHOWN)
             g_string_append_printf(note, "%s'%.*s'", i ? ", " : "", EXCERPT(name, BYTES_SHOWN));
     }
 
     if (suspects->len > NAMES_SHOWN)
         g_string_append_printf(note, " and %u more", suspects->len - NAMES_SHOWN);
+
+    if (has_gap)
+        remedy = "a shortened list has lost items, so export it in full";
+    else if (are_missing_values)
+        remedy = "if such a word stands for a missing value, remove it";
     if (suspects->len)
-        g_string_append_printf(note, "; %s",
-                               has_gap ? "a shortened list has lost items, so export it in full" : remedy);
+        g_string_append_printf(note, "; %s", remedy);
     return error_text(note->str);
 }
 
