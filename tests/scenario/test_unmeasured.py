@@ -18,7 +18,7 @@ for place in PLACES:
     says(2, "needs a deadline", place, "check", file("", place, "late_ratio"))
 
 for metric in ("arrival_ratio", "arrival_ratio[workload.w]", "arrival_ratio_worst", "arrival_ratio_failure",
-               "first_copies"):
+               "first_copies", "all_topics_arrival_ratio", "pending_in_time"):
     says(2, "needs a deadline", metric, "check", file("", PLACES[1], metric))
     says(0, "", f"{metric} with a deadline", "check", file("[scenario] deadline = 1 s", PLACES[1], metric))
 

@@ -127,12 +127,13 @@ static char *unknown_part_error(const Plan *plan, const char *metric)
     return g_strdup_printf("unknown %s '%s' in '%s'%s", words[0], words[1], metric, hint);
 }
 
-/* Returns the need of late_ratio, a deadline, if the metric declares the same; else NULL. */
+/* Returns the needs of a metric if they begin with that of late_ratio, a deadline; else NULL. */
 static const char *needed_deadline(const char *name)
 {
     g_autofree char *plain = g_strndup(name, strcspn(name, "["));
     const char *deadline = metric_text(metric_in_table(metric_delivery.names, "late_ratio"), METRIC_NEEDS);
-    return g_strcmp0(metric_text(metric_find(plain), METRIC_NEEDS), deadline) == 0 ? deadline : NULL;
+    const char *needs = metric_text(metric_find(plain), METRIC_NEEDS);
+    return needs && g_str_has_prefix(needs, deadline) ? needs : NULL;
 }
 
 static void check_entry(const Plan *plan, const Section *section, const Entry *entry, const Measured *measured,
