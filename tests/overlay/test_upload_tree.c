@@ -103,6 +103,22 @@ static void unequal_uplinks_carry_the_stream(void)
     }
 }
 
+/* The root takes only the nodes of its own site, so the note must not promise it all. */
+static void unlimited_uplinks_get_a_note(void)
+{
+    g_autoptr(RunResult) result =
+        run_text("[network]\nlatency = 10 ms\nsites = 2\nsite-upload = 50 Mbit/s\n[overlay]\n"
+                 "kind = upload-tree\nnodes = 12\nby-site = yes\n[protocol]\nkind = tree\n" STREAM,
+                 0);
+    g_assert_cmpfloat(metric_value(result, "hops_max"), ==, 2);
+
+    guint notes = 0;
+    for (guint i = 0; i < result->remarks->len; i++)
+        notes +=
+            strstr(g_array_index(result->remarks, RemarkRow, i).text, "any number of children.  Set upload") != NULL;
+    g_assert_cmpuint(notes, ==, 1);
+}
+
 static void wrong_keys_are_refused(void)
 {
     static const char once[] = "[workload w]\nkind = publish\npublications = 1\n";
@@ -136,6 +152,7 @@ int main(int argc, char **argv)
     ADD(the_fastest_nodes_are_at_the_top);
     ADD(random_uploads_are_those_of_the_run);
     ADD(unequal_uplinks_carry_the_stream);
+    ADD(unlimited_uplinks_get_a_note);
     ADD(wrong_keys_are_refused);
     return g_test_run();
 }

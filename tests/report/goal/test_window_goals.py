@@ -112,6 +112,11 @@ def periods():
         said = " ".join(run(CRASH + goal + keys, *words).stdout.split())
         check("period = whole-stream" in said and "99.7 %" in said, f"`{words[0]}` names the whole stream", said)
 
+    # No protocol delivers the publication that is due while the source is down: 1 of 10 in a window, 1 of 40 in all.
+    outage = "[workload w] publications = 40; [failure c] kind = crash; nodes = 0; at = 19.9 s; recover-after = 0.2 s; "
+    said = " ".join(banyan("choose", scenario(outage + goal), "-o", "chosen", "-j", 1).stdout.split())
+    check("period = whole-stream" in said and "97.5 %" in said, "`choose` names it too", said)
+
     done = run(CRASH + goal + "period = whole-stream", "run")
     check(done.returncode == 0 and "period" not in done.stdout, "which `period` can choose", done)
     check("period" not in run(CRASH + goal + "value = 99.9 %", "run").stdout, "unless it misses the goal too")
