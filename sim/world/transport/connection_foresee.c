@@ -9,6 +9,14 @@
 
 /* ---- which runs take the shortcuts ---- */
 
+static bool has_unlimited_downlink(const World *world)
+{
+    for (NodeId v = 0; v < world->nodes; v++)
+        if (isinf(access_rate(world, STAGE_DOWNLOAD, v)))
+            return true;
+    return false;
+}
+
 static bool may_foresee(const World *world)
 {
     enum { NODES_MOST = 4096 }; /* larger runs prefetch the state of their connections, and gain nothing */
@@ -16,7 +24,9 @@ static bool may_foresee(const World *world)
         return false;
 
     bool is_watched = world->watched.copies || world->watched.events;
-    return !is_watched && !world->models && !world->site_links && !world->disturbances->change_latency;
+    if (is_watched || world->models || world->site_links || world->disturbances->change_latency)
+        return false;
+    return has_unlimited_downlink(world);
 }
 
 static bool is_ideal(const World *world)
