@@ -25,8 +25,7 @@ ModelIndex model_index_new(const Scenario *scenario)
                          .by_title = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL),
                          .bindings = g_hash_table_new(g_str_hash, g_str_equal) };
 
-    for (guint i = 0; i < scenario->models->len; i++) {
-        Part *part = scenario->models->pdata[i];
+    FOR_POINTERS (Part, part, scenario->models) {
         g_hash_table_insert(index.by_title, g_strjoin(" ", part->variant->name, part->name, NULL), part);
         if (!model_part_is(part, "binding"))
             continue;

@@ -65,10 +65,8 @@ static void remark_sections(World *world)
     for (uint32_t s = 0; scenario->sets && s < scenario->sets->count; s++)
         remark_members(world, "nodes", scenario->sets->list[s].name, &scenario->sets->list[s].members);
 
-    for (guint i = 0; i < scenario->groups->len; i++) {
-        const Group *group = scenario->groups->pdata[i];
+    FOR_POINTERS (const Group, group, scenario->groups)
         remark_members(world, "group", group->name, &group->members);
-    }
 
     remark_keys(world, "protocol", &scenario->protocol, false);
     for (guint i = 0; i < scenario->workloads->len; i++)

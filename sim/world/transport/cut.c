@@ -95,8 +95,7 @@ bool partition_divides(const World *world, NodeId from, NodeId to)
 
 bool partition_foresee(World *world, NodeId from, NodeId to, uint32_t body, SimTime leaves)
 {
-    for (guint i = 0; i < world->cuts.partitions->len; i++) {
-        const Partition *partition = &g_array_index(world->cuts.partitions, Partition, i);
+    FOR_ITEMS (const Partition, partition, world->cuts.partitions) {
         if (!partition_separates(partition, from, to))
             continue;
 

@@ -42,11 +42,9 @@ static double harmed_only_in(const TrialPair *pair, const WhyTrial *trial, const
 /* True if a suspect in which the two trials differ has dropped a message of the real run. */
 static bool has_dropped(const TrialPair *pair)
 {
-    for (int i = 0; i < (int)pair->ablation->suspects->len; i++) {
-        const Suspect *suspect = ablation_suspect(pair->ablation, i);
+    FOR_ITEMS (const Suspect, suspect, pair->ablation->suspects)
         if (suspect->drops && (suspect->bit & pair->without->removed & ~pair->with->removed))
             return true;
-    }
     return false;
 }
 

@@ -135,23 +135,17 @@ void late_written_add(const Ablation *ablation, const char *kind, GArray *suspec
     g_autoptr(Edited) written = written_new(ablation);
     Subject subject = subject_unnamed(ablation->scenario, kind);
 
-    FOR_SECTIONS (section, written->setting->sections) {
-        for (guint k = 0; g_str_equal(section->kind, kind) && k < section->entries->len; k++) {
-            const char *key = g_array_index(section->entries, Entry, k).key;
-            if (has_default(&subject, key))
-                (void)late_key_add(suspects, LATE_SETTING, (Edit){ kind, NULL, key, NULL, false });
-        }
-    }
+    FOR_SECTIONS (section, written->setting->sections)
+        FOR_ENTRIES (entry, section)
+            if (g_str_equal(section->kind, kind) && has_default(&subject, entry->key))
+                (void)late_key_add(suspects, LATE_SETTING, (Edit){ kind, NULL, entry->key, NULL, false });
 }
 
 void late_sets_add(const Ablation *ablation, GArray *suspects)
 {
     g_autoptr(Edited) written = written_new(ablation);
-    FOR_SECTIONS (set, written->setting->sections) {
-        for (guint k = 0; section_borrows(set->type) && k < set->entries->len; k++) {
-            const char *key = g_array_index(set->entries, Entry, k).key;
-            if (!params_find(set->type->params, key))
-                (void)late_key_add(suspects, LATE_KEY, (Edit){ set->kind, set->name, key, NULL, false });
-        }
-    }
+    FOR_SECTIONS (set, written->setting->sections)
+        FOR_ENTRIES (entry, set)
+            if (section_borrows(set->type) && !params_find(set->type->params, entry->key))
+                (void)late_key_add(suspects, LATE_KEY, (Edit){ set->kind, set->name, entry->key, NULL, false });
 }

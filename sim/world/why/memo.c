@@ -132,10 +132,8 @@ char *memo_settings(const Edited *edited, uint64_t seed)
             setting_add(values, section->kind, section->name, entry->key, entry->value);
     }
 
-    for (guint i = 0; i < scenario->supplied->len; i++) {
-        const Supplied *one = &g_array_index(scenario->supplied, Supplied, i);
+    FOR_ITEMS (const Supplied, one, scenario->supplied)
         setting_add(values, one->section, one->name, one->param->name, one->value);
-    }
 
     g_tree_foreach(values, setting_append, text);
     return g_string_free(text, FALSE);

@@ -218,8 +218,7 @@ Suspects *suspects_new(const World *world)
     }
 
     g_autoptr(GArray) transitions = g_array_new(FALSE, FALSE, sizeof(Transition));
-    for (guint i = 0; i < world->result->events->len; i++) {
-        const EventRow *row = &g_array_index(world->result->events, EventRow, i);
+    FOR_ITEMS (const EventRow, row, world->result->events) {
         Change absence = {
             .time = -1, .node = row->node, .other = NODE_NONE, .type = CHANGE_NODE, .failure = row->failure
         };

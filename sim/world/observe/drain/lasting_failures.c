@@ -23,11 +23,9 @@ static bool heals(const LastingFailures *lasting, const char *section)
 static void healings_read(LastingFailures *lasting, SimTime patience)
 {
     const World *world = lasting->world;
-    const GArray *healings = world->changes->healings;
     g_autofree uint64_t *churned = g_new0(uint64_t, world->words);
 
-    for (guint i = 0; i < healings->len; i++) {
-        const Healing *healing = &g_array_index(healings, Healing, i);
+    FOR_ITEMS (const Healing, healing, world->changes->healings) {
         if (healing->begin > world->end)
             continue;
 

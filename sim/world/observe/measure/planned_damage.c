@@ -39,8 +39,7 @@ static uint64_t *stopping_nodes(const World *world, const FailureRecord *except)
     uint64_t *stopping = world_new(world, uint64_t, world->words + 1);
     const GArray *disturbances = world->disturbances->list;
     SimTime latency = disturbances->len ? longest_latency(world) : 0;
-    for (guint i = 0; i < disturbances->len; i++) {
-        const ActiveDisturbance *disturbance = &g_array_index(disturbances, ActiveDisturbance, i);
+    FOR_ITEMS (const ActiveDisturbance, disturbance, disturbances) {
         if (disturbance->record == except || !stops_copies(world, disturbance, latency))
             continue;
 

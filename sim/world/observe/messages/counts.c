@@ -16,11 +16,9 @@ static TrafficRow *row_of_slot(World *world, uint32_t slot)
 {
     GArray *rows = world->result->traffic;
     TrafficRow wanted = { .layer = slot_layer_name(world, slot), .kind = slot_kind_name(world, slot) };
-    for (guint i = 0; i < rows->len; i++) {
-        TrafficRow *row = &g_array_index(rows, TrafficRow, i);
+    FOR_ITEMS (TrafficRow, row, rows)
         if (row->layer == wanted.layer && row->kind == wanted.kind)
             return row;
-    }
 
     g_array_append_val(rows, wanted);
     return &g_array_index(rows, TrafficRow, rows->len - 1);

@@ -241,8 +241,7 @@ void message_log_report(World *world)
     static const char *const fates[] = { "under-way", "arrived", "lost" };
     const MessageLog *log = world->observers.message_log;
 
-    for (guint i = 0; i < log->rows->len; i++) {
-        const LoggedMessage *row = row_at(log, i);
+    FOR_ITEMS (const LoggedMessage, row, log->rows) {
         if (row->fate == FATE_UNSENT)
             continue;
 
