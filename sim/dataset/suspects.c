@@ -2,7 +2,7 @@
 /* These are reported:
  *
  * - a name that has `...`, an inner `=`, or only punctuation;
- * - a word for a missing value, such as n/a or NaN;
+ * - a word for a missing value, such as n/a or NaN, unless all names are codes such as NA, EU and APAC;
  * - a name that contains two other nodes (a/b), one after a bracket or quote (f(a)), or one with only punctuation
  *   ($a).  The marks - _ . : and a final ' count as letters here;
  * - a name that has two quotes, or that ends with a closing bracket or one of : ; =, unless all names end alike;
@@ -104,8 +104,7 @@ static bool contains_nodes(GHashTable *nodes, const char *name)
 static bool is_suspect(GHashTable *nodes, const char *name, bool all_end_alike)
 {
     bool is_assignment = strchr(name, '=') && last_byte(name) != '='; /* Base64 ends with this mark */
-    if (is_shortened(name) || is_punctuation(name) || cell_is_missing(name) || is_assignment ||
-        contains_nodes(nodes, name))
+    if (is_shortened(name) || is_punctuation(name) || is_assignment || contains_nodes(nodes, name))
         return true;
     return !all_end_alike && (ends_with_syntax(name) || has_two_quotes(name));
 }
@@ -120,14 +119,17 @@ static void find_suspects(char *const *names, guint count, GPtrArray *suspects)
 
     g_autoptr(GHashTable) nodes = g_hash_table_new(g_str_hash, g_str_equal);
     bool all_end_alike = !g_ascii_isalnum(last_byte(names[0])); /* as the points of a grid do */
+    bool are_codes = true;
     for (guint i = 0; i < count; i++) {
         if (!*word_end(names[i]))
             g_hash_table_add(nodes, names[i]);
         all_end_alike = all_end_alike && last_byte(names[i]) == last_byte(names[0]);
+        are_codes = are_codes && g_ascii_isupper(names[i][0]) && g_ascii_isupper(names[i][1]);
     }
 
     for (guint i = first; i < count; i++)
-        if (!is_plain(names[i]) && is_suspect(nodes, names[i], all_end_alike))
+        if (!is_plain(names[i]) &&
+            (is_suspect(nodes, names[i], all_end_alike) || (cell_is_missing(names[i]) && !are_codes)))
             g_ptr_array_add(suspects, names[i]);
 }
 
