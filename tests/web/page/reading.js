@@ -229,6 +229,20 @@ async function rollingRestart() {
     await browser.keep("rolling");
 }
 
+/* The pause holds one publication of 60 at node 1 for 400 ms more, so the last node gets it after 800 ms.  The crash costs
+ * 12 of 240 deliveries in another window, whose p99 is lower. */
+async function goals() {
+    fs.writeFileSync(path.join(directory, "goals.ini"), `${CHAIN}publications = 60
+[failure hold]\nkind = pause\nnodes = 1\nat = 10 s\nuntil = 10.5 s\n[failure away]\nkind = crash\nnodes = 3\nat = 39.5 s\nrecover-after = 6 s
+[expect fast]\nmetric = latency_p99_ms\nop = le\nvalue = 500 ms\n[expect complete]\nmetric = delivery_ratio_all\nop = ge\nvalue = 100 %
+[variant one]\n[variant other]\n`);
+    await open(path.join(directory, "goals.ini"));
+    const tables = await browser.run(`return [...document.querySelectorAll("figure.table")].map((figure) => figure.textContent.replace(/\\s+/g, " "))`);
+    const [verdicts, main] = [/all goals/, /messages sent/].map((heading) => tables.find((table) => heading.test(table)));
+    result([verdicts, main].every((table) => /800/.test(table)), "the goal and the main table have one p99 for the worst 10 s", [verdicts, main]);
+    result(/95\.0.*"All members" includes those that were down/.test(verdicts), "the table of goals explains the ratio of all members", verdicts);
+}
+
 async function labelsOfRows() {
     fs.writeFileSync(path.join(directory, "rows.ini"), `${WIDE}[sweep]\nfailure.outage.fraction = 10 %, 20 %\n`);
     await open(path.join(directory, "rows.ini")), await browser.size(400, 800);
@@ -254,7 +268,7 @@ async function catchUp() {
     await browser.start(path.join(directory, "profile"));
     try {
         for (const check of [partition, deadline, overload, senders, racks, wideTables, deadSource, dyingSource, gossipAndPartition,
-            rollingRestart, labelsOfRows, catchUp]) await check();
+            rollingRestart, goals, labelsOfRows, catchUp]) await check();
         const said = await browser.ask("POST", "/se/log", { type: "browser" });
         result(!said.length, "the console is empty", JSON.stringify(said));
     } finally {
