@@ -76,10 +76,8 @@ static bool put_int(Encoded *out, PyObject *value)
     if (!overflow)
         return put(out, TAG_INT, &number, sizeof number);
 
-    PyObject *digits = PyNumber_ToBase(value, 16);
-    bool ok = put_text(out, TAG_BIG, digits);
-    Py_XDECREF(digits);
-    return ok;
+    g_autoptr(PyObject) digits = PyNumber_ToBase(value, 16);
+    return put_text(out, TAG_BIG, digits);
 }
 
 /* Returns the index of a publication in out->items, to which it is added if it is new. */
@@ -153,10 +151,8 @@ static bool put_value(Encoded *out, PyObject *value, int depth)
     if (type == &PyDict_Type)
         return put_all(out, TAG_DICT, PyDict_Items(value), depth);
 
-    PyObject *parts = PyObject_CallMethod(turn.run->session, "flatten", "(O)", value);
-    bool ok = parts && put_all(out, TAG_OTHER, PySequence_Tuple(parts), depth);
-    Py_XDECREF(parts);
-    return ok;
+    g_autoptr(PyObject) parts = PyObject_CallMethod(turn.run->session, "flatten", "(O)", value);
+    return parts && put_all(out, TAG_OTHER, PySequence_Tuple(parts), depth);
 }
 
 PyObject *codec_kind_name(PyObject *value)
@@ -169,12 +165,10 @@ static bool put_kind(Encoded *out, PyObject *value)
     if (!node_records_message_names(turn.node))
         return true;
 
-    PyObject *name = codec_kind_name(value);
-    if (!name)
-        return false;
-    out->kind = turn.run->role->message_kind(turn.node, PyBytes_AS_STRING(name));
-    Py_DECREF(name);
-    return true;
+    g_autoptr(PyObject) name = codec_kind_name(value);
+    if (name)
+        out->kind = turn.run->role->message_kind(turn.node, PyBytes_AS_STRING(name));
+    return name != NULL;
 }
 
 bool codec_encode(PyObject *value, Encoded *out)

@@ -204,10 +204,10 @@ bool router_prepare(const ExtensionAccess *access)
     for (unsigned b = 0; (base = access->base_at(b)); b++) {
         const Variant *kind = &base->protocol->variant;
         for (Py_ssize_t i = 0; kind->params[i].type; i++) {
-            PyObject *result = PyObject_CallMethod(loader, "inherit_key", "ssn", kind->name, kind->params[i].name, i);
-            if (!result)
+            g_autoptr(PyObject) key =
+                PyObject_CallMethod(loader, "inherit_key", "ssn", kind->name, kind->params[i].name, i);
+            if (!key)
                 return false;
-            Py_DECREF(result);
         }
     }
     return true;

@@ -38,18 +38,16 @@ static bool dict_set_steal(PyObject *dict, const char *name, PyObject *value)
 
 static bool package_import(void)
 {
-    PyObject *sources = PyDict_New(), *names = PyDict_New();
+    g_autoptr(PyObject) sources = PyDict_New(), names = PyDict_New();
     bool ok = sources && names;
     for (const PythonSource *source = python_sources; ok && source->name; source++)
         ok = dict_set_steal(sources, source->name, PyUnicode_FromString(source->text));
-    ok = ok && dict_set_steal(names, "sources", sources) && dict_set_steal(names, "core", core_module()) &&
+    ok = ok && PyDict_SetItemString(names, "sources", sources) == 0 && dict_set_steal(names, "core", core_module()) &&
          PyDict_SetItemString(names, "__builtins__", PyEval_GetBuiltins()) == 0;
 
-    PyObject *result = ok ? PyRun_String(importer, Py_file_input, names, names) : NULL;
+    g_autoptr(PyObject) result = ok ? PyRun_String(importer, Py_file_input, names, names) : NULL;
     if (result)
         loader = PyImport_ImportModule("banyan._loader");
-    Py_XDECREF(result);
-    Py_XDECREF(names);
     return loader != NULL;
 }
 
@@ -110,8 +108,7 @@ static char *attach_to_host_interpreter(void)
 /* A Python that has started the simulator has its own packages already, so only the embedded one needs this. */
 static bool environment_use(void)
 {
-    PyObject *result = PyObject_CallMethod(loader, "use_environment", NULL);
-    Py_XDECREF(result);
+    g_autoptr(PyObject) result = PyObject_CallMethod(loader, "use_environment", NULL);
     return result != NULL;
 }
 
@@ -161,20 +158,14 @@ pid_t banyan_python_fork(void)
 
 char *exception_text(void)
 {
-    PyObject *type, *value, *traceback;
+    g_autoptr(PyObject) type = NULL, value = NULL, traceback = NULL;
     PyErr_Fetch(&type, &value, &traceback);
     PyErr_NormalizeException(&type, &value, &traceback);
     if (traceback)
         PyException_SetTraceback(value, traceback);
 
-    PyObject *text = PyObject_CallMethod(loader, "explain", "(O)", value);
+    g_autoptr(PyObject) text = PyObject_CallMethod(loader, "explain", "(O)", value);
     const char *bytes = text ? PyBytes_AsString(text) : NULL;
-    char *copy = g_strdup(bytes ? bytes : ((PyTypeObject *)type)->tp_name);
-
     PyErr_Clear();
-    Py_XDECREF(text);
-    Py_XDECREF(type);
-    Py_XDECREF(value);
-    Py_XDECREF(traceback);
-    return copy;
+    return g_strdup(bytes ? bytes : ((PyTypeObject *)type)->tp_name);
 }

@@ -86,8 +86,8 @@ void storm_receive_end(void)
 
 static void note_line(Storm *storm, PyObject *value)
 {
-    PyObject *name = codec_kind_name(value);
-    PyObject *place = name ? PyObject_CallMethod(loader, "place", NULL) : NULL;
+    g_autoptr(PyObject) name = codec_kind_name(value);
+    g_autoptr(PyObject) place = name ? PyObject_CallMethod(loader, "place", NULL) : NULL;
     if (place) {
         g_autofree char *kind = g_utf8_make_valid(PyBytes_AS_STRING(name), MIN(PyBytes_GET_SIZE(name), 40));
         storm->note = g_strdup_printf("the control messages '%s' keep multiplying: nodes answer each with several "
@@ -102,8 +102,6 @@ static void note_line(Storm *storm, PyObject *value)
         sample_end(storm);
     }
 
-    Py_XDECREF(name);
-    Py_XDECREF(place);
     PyErr_Clear();
 }
 
