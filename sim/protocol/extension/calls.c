@@ -50,27 +50,6 @@ const Protocol *extension_running(Node *self, const Extensible *base, const char
 
 /* ---- push ---- */
 
-typedef enum { OBSTACLE_NONE, OBSTACLE_LACKED, OBSTACLE_NO_LINK, OBSTACLE_LEAF, OBSTACLE_ARROW } Obstacle;
-
-/* The extension inherits the traits of its base, so it must keep to what they promise. */
-static Obstacle obstacle_find(Node *self, const Extension *extension, NodeId to, const Message *copy)
-{
-    const Extensible *base = extension->base;
-    if (!node_has(self, copy->publication) && !(base->has_seen && base->has_seen(self, copy->publication)))
-        return OBSTACLE_LACKED;
-
-    bool is_linked = extension->rules.pushes_anywhere || (base->is_linked && base->is_linked(self, to, copy));
-    if (!is_linked && !node_has_neighbor(self, to))
-        return OBSTACLE_NO_LINK;
-
-    bool is_leaf = node_is_client(self) || (base->is_leaf && base->is_leaf(self));
-    if (is_leaf && node_publication(self, copy->publication)->source != node_id(self))
-        return OBSTACLE_LEAF;
-    if (node_against(self) && !(node_has_neighbor(self, to) && node_link_leads(self, node_id(self), to)))
-        return OBSTACLE_ARROW;
-    return OBSTACLE_NONE;
-}
-
 /* A link can end while a timer runs or a message travels, so a missing one need not be a mistake. */
 static void explain_missing_link(Node *self, const Version *version, NodeId to, GError **error)
 {
@@ -88,23 +67,31 @@ static void explain_missing_link(Node *self, const Version *version, NodeId to, 
                   to, node_id(self), anywhere);
 }
 
-static void obstacle_explain(Node *self, const Version *version, NodeId to, const Message *copy, GError **error)
+/* The extension inherits the traits of its base, so it must keep to what they promise.  If the push would not, sets
+ * *error or adds a note. */
+static bool push_check(Node *self, const Version *version, NodeId to, const Message *copy, GError **error)
 {
-    Obstacle obstacle = obstacle_find(self, version->extension, to, copy);
-    if (obstacle == OBSTACLE_LACKED)
-        error_set(error, SIM_ERROR_RANGE,
-                  "this node does not have publication %u; use one that it got in forward() or duplicate()",
-                  copy->publication);
-    else if (obstacle == OBSTACLE_NO_LINK)
+    const Extensible *base = version->extension->base;
+    if (!node_has(self, copy->publication) && !(base->has_seen && base->has_seen(self, copy->publication)))
+        return error_set(error, SIM_ERROR_RANGE,
+                         "this node does not have publication %u; use one that it got in forward() or duplicate()",
+                         copy->publication);
+
+    bool is_linked = version->extension->rules.pushes_anywhere || (base->is_linked && base->is_linked(self, to, copy));
+    bool is_leaf = node_is_client(self) || (base->is_leaf && base->is_leaf(self));
+    if (!is_linked && !node_has_neighbor(self, to))
         explain_missing_link(self, version, to, error);
-    else if (obstacle == OBSTACLE_LEAF)
+    else if (is_leaf && node_publication(self, copy->publication)->source != node_id(self))
         node_note(self, "leaf-push",
                   "the plug-in pushed another node's publication at a client or leaf, so nothing was sent.  These "
                   "nodes never relay.");
-    else if (obstacle == OBSTACLE_ARROW)
+    else if (node_against(self) && !(node_has_neighbor(self, to) && node_link_leads(self, node_id(self), to)))
         node_note(self, "arrow-push",
                   "the plug-in pushed against the direction of a link, so nothing was sent.  The peers of forward() "
                   "follow the arrows.");
+    else
+        return true;
+    return false;
 }
 
 static bool send_checked(Node *self, NodeId to, const Message *publication, bool announces, GError **error)
@@ -126,14 +113,15 @@ static bool send_checked(Node *self, NodeId to, const Message *publication, bool
 
     Message copy = node_message(self, publication->publication, publication->hops, 0);
     copy.word = publication->word;
-    bool is_allowed = base->has_seen || obstacle_find(self, extension, to, &copy) == OBSTACLE_NONE;
+    if (!base->has_seen && !push_check(self, version, to, &copy, error))
+        return false;
 
     const char *function = g_steal_pointer(&dispatch->function);
-    bool sent = is_allowed && (announces ? base->announce : base->push)(self, to, &copy);
+    bool sent = (announces ? base->announce : base->push)(self, to, &copy);
     dispatch->function = function;
 
     if (!sent)
-        obstacle_explain(self, version, to, &copy, error);
+        (void)push_check(self, version, to, &copy, error);
     return sent;
 }
 
