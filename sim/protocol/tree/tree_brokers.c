@@ -449,16 +449,17 @@ bool brokers_prepare(const void *config, const ProtocolScope *scope, void *data,
     static const TreeRules rules = { candidate_at, may_request, first_broker, awaits_history };
     BrokerShared *shared = data;
     uint32_t nodes = scope->overlay->nodes;
-    shared->tree =
-        (TreeShared){ .trees = 1, .rules = &rules, .is_leaf = g_memdup2(scope->is_leaf, nodes * sizeof(bool)) };
+    Owner *owner = owner_new();
+    shared->tree = (TreeShared){ .owner = owner, .trees = 1, .rules = &rules };
+    shared->tree.is_leaf = owner_take_with(owner, g_memdup2(scope->is_leaf, nodes * sizeof(bool)), g_free);
     shared->nodes = nodes;
-    shared->brokers = g_new(NodeId, nodes);
-    shared->home = g_new(uint32_t, nodes);
-    shared->turn = g_new0(uint32_t, nodes);
+    shared->brokers = owner_alloc(owner, NodeId, nodes);
+    shared->home = owner_alloc(owner, uint32_t, nodes);
+    shared->turn = owner_alloc(owner, uint32_t, nodes);
     if (((const BrokerConfig *)config)->retain > 0)
-        shared->positions = g_new0(ClientPosition, nodes);
+        shared->positions = owner_alloc(owner, ClientPosition, nodes);
 
-    const NodeId *order = shared->order = ties_order(scope->ties, nodes);
+    const NodeId *order = shared->order = owner_take_with(owner, ties_order(scope->ties, nodes), g_free);
     for (const NodeId *node = order; node < order + nodes; node++) {
         if (scope->is_leaf && scope->is_leaf[*node])
             continue;
@@ -466,9 +467,9 @@ bool brokers_prepare(const void *config, const ProtocolScope *scope, void *data,
         shared->brokers[shared->count++] = *node;
     }
 
-    shared->clients = g_new(GArray *, shared->count);
+    shared->clients = owner_alloc(owner, GArray *, shared->count);
     for (uint32_t i = 0; i < shared->count; i++)
-        shared->clients[i] = g_array_new(FALSE, FALSE, sizeof(NodeId));
+        shared->clients[i] = owner_array(owner, NodeId);
 
     g_autofree uint32_t *counts = g_new0(uint32_t, shared->count);
     Hubs hubs = { shared->brokers, counts, shared->count, latency_in, scope };
@@ -487,14 +488,5 @@ void brokers_release(void *data)
     BrokerShared *shared = data;
     for (uint32_t v = 0; shared->positions && v < shared->nodes; v++)
         tree_streams_free(shared->positions[v].streams, shared->positions[v].count);
-    for (uint32_t i = 0; i < shared->count; i++)
-        g_array_unref(shared->clients[i]);
-
-    g_free(shared->positions);
-    g_free(shared->clients);
-    g_free(shared->order);
-    g_free(shared->brokers);
-    g_free(shared->home);
-    g_free(shared->turn);
-    g_free(shared->tree.is_leaf);
+    tree_release(&shared->tree);
 }

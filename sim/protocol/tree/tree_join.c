@@ -12,6 +12,7 @@
  *
  * Source: B. Zhang, S. Jamin, L. Zhang, "Host Multicast: a framework for delivering multicast to end users", INFOCOM
  * 2002. */
+#include "core/each.h"
 #include "protocol/tree/tree.h"
 
 enum { STEPS_MOST = 256, TIED_BIT = TREE_BITS };
@@ -116,10 +117,8 @@ static void decide(Node *self, uint32_t tree)
     bool here = !is_refused(search, search->at);
     NodeId best = here ? search->at : NODE_NONE;
     SimTime distance = here ? search->distance : SIM_NEVER;
-    for (guint i = 0; i < search->near->len; i++) {
-        const Near *near = &g_array_index(search->near, Near, i);
+    FOR_ITEMS (const Near, near, search->near)
         if (near->distance >= 0 && near->distance < distance) best = near->node, distance = near->distance;
-    }
     if (best == search->at) {
         settle(self, tree);
     } else if (best != NODE_NONE) {
@@ -196,8 +195,7 @@ static void receive_probed(Node *self, NodeId from, uint32_t tree)
         return;
     }
     if (!search || search->phase != PROBING) return;
-    for (guint i = 0; i < search->near->len; i++) {
-        Near *near = &g_array_index(search->near, Near, i);
+    FOR_ITEMS (Near, near, search->near) {
         if (near->node != from || near->distance >= 0) continue;
         near->distance = node_now(self) - search->sent;
         if (--search->waiting == 0) decide(self, tree);
