@@ -2,6 +2,7 @@
 /* Follows messages from queue manager to queue manager before a run, by the rules of manager_resolve(). */
 #include <string.h>
 
+#include "core/each.h"
 #include "model/mq_sections.h"
 
 typedef struct {
@@ -47,11 +48,9 @@ static bool reaches_remotely(Search *search, Hop hop, const char *xmitq)
     if (reads(search->wanted, hop.manager, xmitq))
         return true;
 
-    for (guint i = 0; i < search->channels->len; i++) {
-        const MqChannelConfig *channel = search->channels->pdata[i];
+    FOR_POINTERS (const MqChannelConfig, channel, search->channels)
         if (reads(channel, hop.manager, xmitq) && reaches(search, (Hop){ channel->to, hop.queue, hop.target }))
             return true;
-    }
     return false;
 }
 

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Opens and closes the connections of clients to brokers, and detects lost connections by heartbeats. */
+#include "core/each.h"
 #include "ipc/amqp/amqp_private.h"
 
 const AmqpSettings amqp_defaults = { .heartbeat = 60 * SIM_S, .timeout = -1 };
@@ -75,10 +76,8 @@ static void ended(void *user, Connection *stream) { lose(user, IPC_ECONNRESET, 0
 static void drained(void *user, Connection *stream)
 {
     AmqpConnection *connection = user;
-    for (guint i = 0; i < connection->channels->len; i++) {
-        AmqpChannel *channel = connection->channels->pdata[i];
+    FOR_POINTERS (AmqpChannel, channel, connection->channels)
         if (channel) wait_list_wake_all(&channel->waiting);
-    }
 }
 
 /* ---- opening and closing ---- */

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "core/each.h"
 #include "ipc/amqp/broker_private.h"
 
 const BrokerSettings broker_defaults = { .port = AMQP_PORT, .heartbeat = 60 * SIM_S };
@@ -163,8 +164,7 @@ bool broker_queue_state(const Broker *broker, const char *name, AmqpQueueState *
 BrokerQueueCounts broker_queue_counts(const Broker *broker, const char *name)
 {
     BrokerQueueCounts counts = { 0 };
-    for (guint i = 0; i < broker->all_queues->len; i++) {
-        const BrokerQueue *queue = broker->all_queues->pdata[i];
+    FOR_POINTERS (const BrokerQueue, queue, broker->all_queues) {
         if (!g_str_equal(queue->end.name, name)) continue;
         counts.deepest = MAX(counts.deepest, queue->deepest);
         counts.over_limit += queue->over_limit;
@@ -174,8 +174,7 @@ BrokerQueueCounts broker_queue_counts(const Broker *broker, const char *name)
 
 void broker_count(Broker *broker)
 {
-    for (guint i = 0; i < broker->all_queues->len; i++) {
-        const BrokerQueue *queue = broker->all_queues->pdata[i];
+    FOR_POINTERS (const BrokerQueue, queue, broker->all_queues) {
         queue->account->queued += queue->ready;
         queue->account->in_flight += queue->unacked;
     }

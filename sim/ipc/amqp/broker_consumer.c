@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Consumers, deliveries and acknowledgements. */
+#include "core/each.h"
 #include "ipc/amqp/broker_private.h"
 
 /* ---- round robin ---- */
@@ -243,10 +244,8 @@ void broker_consumer_new(BrokerChannel *channel, BrokerQueue *queue, const AmqpF
 static Consumer *successor(const BrokerQueue *queue)
 {
     Consumer *best = NULL;
-    for (guint i = 0; i < queue->consumers->len; i++) {
-        Consumer *next = queue->consumers->pdata[i];
+    FOR_POINTERS (Consumer, next, queue->consumers)
         if (!best || next->priority > best->priority) best = next;
-    }
     return best;
 }
 

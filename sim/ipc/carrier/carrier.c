@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "core/each.h"
 #include "ipc/carrier/carrier_private.h"
 
 static const Library carrier_library;
@@ -81,9 +82,7 @@ uint32_t carrier_held(const Carrier *carrier) { return carrier->in_transit; }
 void carrier_visit(const Carrier *carrier, void (*visit)(void *data, NodeId from, NodeId to, uint32_t number),
                    void *data)
 {
-    for (guint i = 0; i < carrier->transfers.items->len; i++) {
-        const Transfer *transfer = carrier->transfers.items->pdata[i];
+    FOR_POINTERS (const Transfer, transfer, carrier->transfers.items)
         if (transfer->item.used)
             visit(data, transfer->from, transfer->to, transfer->number);
-    }
 }

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "ipc/host/program.h"
 
+#include "core/each.h"
 #include "ipc/host/stoppage.h"
 
 typedef struct { ProcessBody body; void *argument; } Step;
@@ -33,10 +34,8 @@ static Programs *programs_of(Ipc *ipc) { return ipc_library(ipc, &programs_libra
 static void run(Process *self, void *argument)
 {
     Program *program = argument;
-    for (guint i = 0; i < program->setups->len; i++) {
-        const Step *step = program->setups->pdata[i];
+    FOR_POINTERS (const Step, step, program->setups)
         step->body(self, step->argument);
-    }
     for (guint i = 0; i < program->threads->len; i++) process_restart(program->threads->pdata[i]);
     (void)process_wait_any(self, NULL, 0, -1);
 }

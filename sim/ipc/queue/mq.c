@@ -2,6 +2,7 @@
 /* Queue managers: defines their queues and channels, and finds the queue that belongs to a name. */
 #include <string.h>
 
+#include "core/each.h"
 #include "ipc/queue/mq_private.h"
 
 const MqManagerSettings mq_manager_defaults = { .heartbeat = 10 * SIM_S };
@@ -25,8 +26,7 @@ static void started(void *user)
 {
     MqManager *manager = user;
     receiver_listen(manager);
-    for (guint i = 0; i < manager->channels->len; i++) {
-        MqChannel *channel = manager->channels->pdata[i];
+    FOR_POINTERS (MqChannel, channel, manager->channels) {
         if (!channel->sender || channel->stopped) continue;
         bool waits = channel->xmitq->ready + channel->xmitq->hidden > 0 && is_triggered(channel);
         if (waits || channel->starts_with_manager || channel->settings.start == MQ_AUTO) mq_channel_enable(channel, true);
@@ -36,8 +36,7 @@ static void started(void *user)
 static void stopping(void *user)
 {
     MqManager *manager = user;
-    for (guint i = 0; i < manager->channels->len; i++) {
-        MqChannel *channel = manager->channels->pdata[i];
+    FOR_POINTERS (MqChannel, channel, manager->channels) {
         if (!channel->sender) continue;
         sender_close(channel);
         channel->state = channel->stopped ? MQ_STOPPED : MQ_INACTIVE;
@@ -80,8 +79,7 @@ static void ended(void *user)
 
 static QueueStore *store_listening_at(const Queues *all, Address address)
 {
-    for (guint i = 0; i < all->stores->len; i++) {
-        QueueStore *store = all->stores->pdata[i];
+    FOR_POINTERS (QueueStore, store, all->stores) {
         const MqManager *manager = store->resolve == manager_resolve ? store->user : NULL;
         if (manager && manager->address.host == address.host && manager->address.port == address.port)
             return store;
@@ -92,11 +90,9 @@ static QueueStore *store_listening_at(const Queues *all, Address address)
 static QueueStore *next_hop(void *user, const Queue *xmitq)
 {
     const MqManager *manager = user;
-    for (guint i = 0; i < manager->channels->len; i++) {
-        const MqChannel *channel = manager->channels->pdata[i];
+    FOR_POINTERS (const MqChannel, channel, manager->channels)
         if (channel->xmitq == xmitq)
             return store_listening_at(manager->all, channel->settings.to);
-    }
     return NULL;
 }
 
@@ -236,9 +232,7 @@ MqChannel *mq_define_sender(MqManager *manager, const char *name, const MqChanne
 
 MqChannel *mq_channel_find(const MqManager *manager, const char *name)
 {
-    for (guint i = 0; i < manager->channels->len; i++) {
-        MqChannel *channel = manager->channels->pdata[i];
+    FOR_POINTERS (MqChannel, channel, manager->channels)
         if (strcmp(channel->name, name) == 0) return channel;
-    }
     return NULL;
 }

@@ -2,6 +2,7 @@
 /* Creates, starts and stops the stores of message queues, and counts their messages at the end of the run. */
 #include <string.h>
 
+#include "core/each.h"
 #include "ipc/queue/queue_private.h"
 
 const QueueStoreSettings queue_store_defaults = { .header = 32, .heartbeat = 10 * SIM_S };
@@ -62,10 +63,8 @@ QueueStore *queue_store_new(Ipc *ipc, Address at, const QueueStoreSettings *sett
 QueueStore *queue_store_at(Ipc *ipc, Address at)
 {
     const GPtrArray *stores = queues_of(ipc)->stores;
-    for (guint i = 0; i < stores->len; i++) {
-        QueueStore *store = stores->pdata[i];
+    FOR_POINTERS (QueueStore, store, stores)
         if (store->at.host == at.host && store->at.port == at.port) return store;
-    }
     return NULL;
 }
 
@@ -86,19 +85,15 @@ void queue_store_start(QueueStore *store)
 static void host_down(void *state, NodeId host)
 {
     const GPtrArray *stores = ((Queues *)state)->stores;
-    for (guint i = 0; i < stores->len; i++) {
-        QueueStore *store = stores->pdata[i];
+    FOR_POINTERS (QueueStore, store, stores)
         if (store->at.host == host && store->up) store_down(store, false);
-    }
 }
 
 static void host_up(void *state, NodeId host)
 {
     const GPtrArray *stores = ((Queues *)state)->stores;
-    for (guint i = 0; i < stores->len; i++) {
-        QueueStore *store = stores->pdata[i];
+    FOR_POINTERS (QueueStore, store, stores)
         if (store->at.host == host && !store->stopped) store_up(store);
-    }
 }
 
 /* ---- queues ---- */
@@ -124,10 +119,8 @@ Queue *queue_new(QueueStore *store, const char *name, const QueueSettings *setti
 
 Queue *queue_find(const QueueStore *store, const char *name)
 {
-    for (guint i = 0; i < store->queues->len; i++) {
-        Queue *queue = store->queues->pdata[i];
+    FOR_POINTERS (Queue, queue, store->queues)
         if (strcmp(queue->name, name) == 0) return queue;
-    }
     return NULL;
 }
 
@@ -169,8 +162,7 @@ const char *queue_reason(int error)
 static void finish(void *state)
 {
     Queues *all = state;
-    for (guint s = 0; s < all->stores->len; s++) {
-        const QueueStore *store = all->stores->pdata[s];
+    FOR_POINTERS (const QueueStore, store, all->stores) {
         for (guint i = 0; i < store->queues->len; i++) queue_count(store->queues->pdata[i]);
         const UnitOfWork *unit;
         LIST_FOREACH(unit, &store->units, others)
@@ -200,8 +192,7 @@ static void start(Ipc *ipc, void *state)
 static void stop(void *state)
 {
     Queues *all = state;
-    for (guint i = 0; i < all->stores->len; i++) {
-        QueueStore *store = all->stores->pdata[i];
+    FOR_POINTERS (QueueStore, store, all->stores) {
         while (!LIST_EMPTY(&store->units)) unit_free(LIST_FIRST(&store->units));
         if (store->ended) store->ended(store->user);
     }

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The RPC library: creates protocol messages, and passes arriving ones to clients and servers. */
+#include "core/each.h"
 #include "ipc/rpc/rpc_private.h"
 
 #include <string.h>
@@ -37,10 +38,8 @@ static guint id_hash(gconstpointer id) { return (guint)((uintptr_t)id >> 32) * 3
 Totals *totals_of(Rpc *rpc, const char *name)
 {
     Account *account = ipc_account(rpc->ipc, RPC_ACCOUNTS, name);
-    for (guint i = 0; i < rpc->totals->len; i++) {
-        Totals *totals = rpc->totals->pdata[i];
+    FOR_POINTERS (Totals, totals, rpc->totals)
         if (totals->account == account) return totals;
-    }
     Totals *totals = g_new0(Totals, 1);
     totals->account = account;
     g_ptr_array_add(rpc->totals, totals);
@@ -67,8 +66,7 @@ static void rpc_stop(void *state)
     while (rpc->channels->len) channel_close(rpc->channels->pdata[rpc->channels->len - 1], true);
     unread_free(rpc);
     g_ptr_array_unref(rpc->all_servers);
-    for (guint i = 0; i < rpc->futures.items->len; i++) {
-        RpcFuture *future = rpc->futures.items->pdata[i];
+    FOR_POINTERS (RpcFuture, future, rpc->futures.items) {
         ipc_message_drop(future->reply);
         ipc_message_drop(future->request.request);
     }
@@ -154,16 +152,12 @@ static void rpc_unfinished(void *state, Packet *packet) { pdu_free(packet->conte
 static void rpc_finish(void *state)
 {
     Rpc *rpc = state;
-    for (guint i = 0; i < rpc->futures.items->len; i++) {
-        const RpcFuture *future = rpc->futures.items->pdata[i];
+    FOR_POINTERS (const RpcFuture, future, rpc->futures.items)
         if (future->channel && !future->call) future->channel->totals->account->in_flight++;
-    }
 
     /* A reply that was neither delivered nor dropped is still in flight.  Clients can share its account. */
-    for (guint i = 0; i < rpc->totals->len; i++) {
-        const Totals *totals = rpc->totals->pdata[i];
+    FOR_POINTERS (const Totals, totals, rpc->totals)
         if (totals->starts) totals->account->in_flight += (uint64_t)account_balance(totals->account);
-    }
 }
 
 static const Library rpc_library = {

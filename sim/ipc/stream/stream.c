@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Connections, and the effects of host failures. */
 #include "core/cache.h"
+#include "core/each.h"
 #include "ipc/stream/stream_private.h"
 
 enum { FIRST_PORT = 49152 };
@@ -253,8 +254,7 @@ static void host_down(void *state, NodeId number)
 void stream_release_abandoned(Ipc *ipc)
 {
     Streams *all = ipc_library(ipc, &stream_library);
-    for (guint i = 0; i < all->ends->len; i++) {
-        Connection *end = all->ends->pdata[i];
+    FOR_POINTERS (Connection, end, all->ends) {
         if (end->state != END_OPEN || !end->orphan || !end->suspect) continue;
 
         Connection *peer = end_find(all, end->peer_id);
@@ -268,10 +268,8 @@ void stream_each(Ipc *ipc, void (*release)(void *content), void (*call)(void *co
 {
     Streams *all = ipc_library(ipc, &stream_library);
     stream_release_abandoned(ipc);
-    for (guint i = 0; i < all->segments.items->len; i++) {
-        const Segment *segment = all->segments.items->pdata[i];
+    FOR_POINTERS (const Segment, segment, all->segments.items)
         if (segment->content && segment->release == release) call(segment->content, data);
-    }
 }
 
 /* The users of streams have counted the content as in flight, so it must not be released before stop(). */

@@ -79,8 +79,7 @@ static void stream_hand_over(World *world, uint32_t workload, const PublishSched
 
     Term next = next_term(world, schedule, term);
     GArray *planned = world->publishing->planned;
-    for (guint i = 0; i < planned->len; i++) {
-        PublicationState *publication = &g_array_index(planned, PublicationState, i);
+    FOR_ITEMS (PublicationState, publication, planned) {
         if (publication->workload != workload)
             continue;
 
