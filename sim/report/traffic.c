@@ -3,6 +3,7 @@
 
 #include <math.h>
 
+#include "core/each.h"
 #include "core/intern.h"
 #include "report/format/value.h"
 #include "report/outside_window.h"
@@ -53,8 +54,7 @@ double traffic_segment_bytes(const Samples *samples, RowId row)
     g_autoptr(GArray) runs = samples_runs(samples, row, "bytes_per_byte");
     double sum = 0;
     g_autoptr(OutsideWindow) outside = outside_window_read(samples, row);
-    for (guint i = 0; i < runs->len; i++) {
-        const Sample *run = &g_array_index(runs, Sample, i);
+    FOR_ITEMS (const Sample, run, runs) {
         uint32_t replication = run->replication;
         sum += run->numerator + outside_window_amount(outside, replication, "bytes") +
                outside_window_amount(outside, replication, "segment_bytes");

@@ -7,6 +7,7 @@
  *       Proven to lead: mesh from 10 % on. */
 #include <math.h>
 
+#include "core/each.h"
 #include "report/answer/quote_private.h"
 #include "report/format/layout.h"
 #include "report/stored/headline.h"
@@ -218,18 +219,11 @@ static void append_failing(Course *course)
     const Series *series = course->out.series;
     g_autoptr(GArray) ranking = ranking_new(course->overview, course->column, series->rows);
     g_autofree bool *fails = g_new0(bool, series->rows->len);
-    bool has_any = false;
-    for (guint i = 0; i < series->rows->len; i++) {
-        for (guint k = 0; k < ranking->len; k++)
-            if (ranking_at(ranking, k)->row.point == row_at(course, i).point)
-                fails[i] = g_strcmp0(ranking_at(ranking, k)->reason, COMPLETES_LESS) == 0;
-        has_any |= fails[i];
-    }
-    if (!has_any)
-        return;
-
-    g_string_append(course->out.text, "; " COMPLETES_LESS);
-    series_append_places(&course->out, fails);
+    for (guint i = 0; i < series->rows->len; i++)
+        FOR_ITEMS (const Placing, placing, ranking)
+            if (placing->row.point == row_at(course, i).point)
+                fails[i] = g_strcmp0(placing->reason, COMPLETES_LESS) == 0;
+    series_append_remark(&course->out, 0, series->rows->len, fails, COMPLETES_LESS);
 }
 
 static void append_first_enough(Course *course)
@@ -376,8 +370,7 @@ void course_add(Document *document, const Overview *overview, const OverviewColu
     bool has_border = !study->axis_is_design && column_is_success(column) && !overview->goals &&
                       overview_crosses_level(overview, column);
     g_autoptr(GPtrArray) texts = g_ptr_array_new_with_free_func(g_free);
-    for (guint s = 0; s < study->series->len; s++) {
-        const Series *series = study->series->pdata[s];
+    FOR_POINTERS (const Series, series, study->series) {
         g_ptr_array_add(
             texts, study->axis
                        ? course_text((Course){ overview, column, { study, series, g_string_new(""), false }, doubts },

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "report/answer/doubts.h"
 
+#include "core/intern.h"
 #include "report/format/layout.h"
 #include "report/goal/goals.h"
 #include "report/judge/more_runs.h"
@@ -8,8 +9,8 @@
 enum { MAX_ORDERS = 3 }; /* a longer list is not read */
 
 typedef struct {
-    char *what;
-    GPtrArray *lines; /* char * */
+    const char *what; /* interned */
+    GPtrArray *lines; /* interned */
     bool is_order;
 } Doubted;
 
@@ -19,24 +20,22 @@ struct Doubts {
     bool lacks_runs;
     bool has_bound; /* a verdict rests on a lower bound */
     bool lacks_windows;
-    bool lists_all;
 };
 
 static Doubted *doubted_of(Doubts *doubts, const char *what)
 {
-    for (guint i = 0; i < doubts->list->len; i++)
-        if (g_str_equal(g_array_index(doubts->list, Doubted, i).what, what))
-            return &g_array_index(doubts->list, Doubted, i);
-
-    g_array_append_val(doubts->list, ((Doubted){ g_strdup(what), .lines = g_ptr_array_new_with_free_func(g_free) }));
+    FOR_ITEMS (Doubted, doubted, doubts->list)
+        if (g_str_equal(doubted->what, what))
+            return doubted;
+    g_array_append_val(doubts->list, ((Doubted){ g_intern_string(what), .lines = g_ptr_array_new() }));
     return &g_array_index(doubts->list, Doubted, doubts->list->len - 1);
 }
 
 void doubts_add(Doubts *doubts, const char *what, const char *line)
 {
     GPtrArray *lines = doubted_of(doubts, what)->lines;
-    if (line && !g_ptr_array_find_with_equal_func(lines, line, g_str_equal, NULL))
-        g_ptr_array_add(lines, g_strdup(line));
+    if (line)
+        intern_add_once(lines, line);
     doubts->lacks_runs = true;
 }
 
@@ -92,26 +91,25 @@ Doubts *doubts_new(const Study *study, const Goals *goals)
 static guint count_orders(const Doubts *doubts)
 {
     guint count = 0;
-    for (guint i = 0; i < doubts->list->len; i++)
-        if (g_array_index(doubts->list, Doubted, i).is_order)
-            count += g_array_index(doubts->list, Doubted, i).lines->len;
+    FOR_ITEMS (const Doubted, doubted, doubts->list)
+        if (doubted->is_order)
+            count += doubted->lines->len;
     return count;
 }
 
 /* Frees `doubts`. */
-static void state(Doubts *doubts, Document *document, const char *remedy)
+static void state(Doubts *doubts, Document *document, const char *remedy, bool lists_all)
 {
     guint orders = count_orders(doubts);
-    bool lists_orders = orders <= MAX_ORDERS || doubts->lists_all;
+    bool lists_orders = orders <= MAX_ORDERS || lists_all;
     g_autoptr(GString) text = g_string_new("");
     if (!lists_orders)
         g_string_printf(text, "which variant is ahead, in %u comparisons above", orders);
 
-    for (guint i = 0; i < doubts->list->len; i++) {
-        Doubted *doubted = &g_array_index(doubts->list, Doubted, i);
-        g_autofree char *what = doubted->what, *list = layout_list(doubted->lines);
+    FOR_ITEMS (Doubted, doubted, doubts->list) {
+        g_autofree char *list = layout_list(doubted->lines);
         if (!doubted->is_order || lists_orders)
-            g_string_append_printf(text, "%s%s%s%s", text->len ? "; " : "", what, *list ? " in " : "", list);
+            g_string_append_printf(text, "%s%s%s%s", text->len ? "; " : "", doubted->what, *list ? " in " : "", list);
         g_ptr_array_unref(doubted->lines);
     }
 
@@ -127,7 +125,6 @@ static void state(Doubts *doubts, Document *document, const char *remedy)
 /* A note on rare outages has already asked for the runs. */
 void doubts_conclude(Doubts *doubts, Document *document, bool lists_all)
 {
-    doubts->lists_all = lists_all;
     g_autofree char *request = outage_runs_needed(doubts->samples) > 0 ? g_strdup("more runs can settle this")
                                                                        : more_runs_request(doubts->samples, 0);
     g_autoptr(GString) remedy = g_string_new("");
@@ -135,7 +132,7 @@ void doubts_conclude(Doubts *doubts, Document *document, bool lists_all)
         g_string_printf(remedy, " %c%s.", g_ascii_toupper(*request), request + 1);
 
     g_string_replace(remedy, "--replications ", "--replications" NO_BREAK, 1);
-    state(doubts, document, remedy->str);
+    state(doubts, document, remedy->str, lists_all);
 }
 
 void doubts_state_of_goals(Document *document, const Goals *goals)
@@ -143,5 +140,5 @@ void doubts_state_of_goals(Document *document, const Goals *goals)
     g_autoptr(Study) study =
         goals_are_shown(goals) && !goals_form_table(goals->samples) ? study_new(goals->samples) : NULL;
     if (study)
-        state(doubts_new(study, goals), document, "");
+        state(doubts_new(study, goals), document, "", false);
 }

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Says where each design is proven to be better than all its rivals, under equal conditions. */
+#include "core/each.h"
 #include "report/answer/quote_private.h"
 
 /* Returns the series that leads at this place of the axis; NULL if none is proven to. */
@@ -53,8 +54,7 @@ char *lead_sentence(const Overview *overview, const OverviewColumn *column)
 {
     const GPtrArray *conditions = overview->study->rivals;
     g_autoptr(GString) text = g_string_new("");
-    for (guint c = 0; c < conditions->len; c++) {
-        const GPtrArray *rivals = conditions->pdata[c];
+    FOR_POINTERS (const GPtrArray, rivals, conditions) {
         const char *condition = ((const Series *)rivals->pdata[0])->condition;
         g_autofree char *leads = leads_among(overview, column, rivals);
         if (*leads)

@@ -90,10 +90,8 @@ QuotedPoint answer_select_point(const Overview *overview)
     if (hardest.rows)
         return hardest;
 
-    for (guint c = 0; c < conditions->len; c++) {
-        const GPtrArray *rivals = conditions->pdata[c];
+    FOR_POINTERS (const GPtrArray, rivals, conditions)
         for (guint place = 0; place < ((const Series *)rivals->pdata[0])->rows->len; place++)
             keep_harder(overview, &hardest, rivals, rivals_rows(rivals, place));
-    }
     return hardest;
 }

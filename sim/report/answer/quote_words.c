@@ -5,6 +5,7 @@
 
 #include "core/declared.h"
 #include "core/formatted.h"
+#include "core/intern.h"
 #include "report/answer/quote_private.h"
 #include "report/format/layout.h"
 #include "report/stored/account.h"
@@ -18,8 +19,7 @@
 
 G_GNUC_PRINTF(1, 2) static const char *interned(const char *format, ...)
 {
-    g_autofree char *text = formatted_arguments(format);
-    return g_intern_string(text);
+    return intern_taken(formatted_arguments(format));
 }
 
 static Wording wording_of_share(const Samples *samples, const char *metric)

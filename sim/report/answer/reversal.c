@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* An order that the answer quotes at one point can be the reverse at another. */
+#include "core/each.h"
 #include "report/answer/quote_private.h"
 
 /* Returns the phrases (char *) of the points at which `behind` is proven to beat `ahead`. */
 static GPtrArray *points_of_reversal(const Overview *overview, const OverviewColumn *column, RowId ahead, RowId behind)
 {
     GPtrArray *phrases = g_ptr_array_new_with_free_func(g_free);
-    for (guint g = 0; g < overview->groups->len; g++) {
-        const GArray *group = overview->groups->pdata[g];
+    FOR_POINTERS (const GArray, group, overview->groups) {
         guint point = group_row(group, 0).point;
         RowId winner = { behind.variant, point }, loser = { ahead.variant, point };
         if (point == ahead.point || !ranking_beats(overview, column, winner, loser))

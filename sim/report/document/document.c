@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "core/each.h"
 #include "report/document/document_private.h"
 
 #include "core/formatted.h"
@@ -262,14 +263,11 @@ static void drop_seen_notes(GPtrArray *notes, GHashTable *seen)
 
 void document_drop_repeated_notes(Document *document)
 {
-    for (guint s = 0; s < document->sections->len; s++) {
-        const DocumentSection *section = document->sections->pdata[s];
+    FOR_POINTERS (const DocumentSection, section, document->sections) {
         g_autoptr(GHashTable) seen = g_hash_table_new(g_str_hash, g_str_equal);
-        for (guint i = 0; i < section->blocks->len; i++) {
-            const Block *block = section->blocks->pdata[i];
+        FOR_POINTERS (const Block, block, section->blocks)
             if (block->kind == BLOCK_TABLE)
                 drop_seen_notes(table_notes(block->table), seen);
-        }
     }
 }
 
@@ -290,10 +288,8 @@ void document_command(Document *document, const char *purpose, const char *forma
 guint document_section_count(const DocumentSection *section, FloatKind kind)
 {
     guint count = 0;
-    for (guint i = 0; i < section->blocks->len; i++) {
-        const Block *block = section->blocks->pdata[i];
+    FOR_POINTERS (const Block, block, section->blocks)
         count += kind == FLOAT_FIGURE ? block->kind == BLOCK_FIGURE : block->kind == BLOCK_TABLE && *block->text;
-    }
     return count;
 }
 

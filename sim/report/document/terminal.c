@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Writes a document for the terminal. */
+#include "core/each.h"
 #include "report/document/document_private.h"
 #include "report/format/layout.h"
 
@@ -168,8 +169,7 @@ static bool stands_above(const DocumentSection *section, guint index, const Resu
 /* If a mark has a new meaning here, its other meanings are repeated. */
 static bool is_needed(const DocumentSection *section, guint index, const GPtrArray *notes, const ResultNotice *note)
 {
-    for (guint i = 0; i < notes->len; i++) {
-        const ResultNotice *other = notes->pdata[i];
+    FOR_POINTERS (const ResultNotice, other, notes) {
         bool is_related = other == note || (*note->mark && g_str_equal(other->mark, note->mark));
         if (is_related && !stands_above(section, index, other))
             return true;
@@ -279,15 +279,13 @@ static void write_commands(GString *out, const GPtrArray *commands, guint width)
 {
     guint command_width = 0;
     bool all_fit = true;
-    for (guint i = 0; i < commands->len; i++) {
-        const Block *command = commands->pdata[i];
+    FOR_POINTERS (const Block, command, commands) {
         command_width = MAX(command_width, layout_width(command->label));
         all_fit &= INDENT + layout_width(command->label) + GAP + layout_width(command->text) <= width;
     }
 
     guint beside = INDENT + command_width + GAP;
-    for (guint i = 0; i < commands->len; i++) {
-        const Block *command = commands->pdata[i];
+    FOR_POINTERS (const Block, command, commands) {
         guint indent = all_fit ? MIN(beside, width - layout_width(command->text)) : 3 * INDENT;
         g_autofree char *lead = g_strconcat("  ", command->label, NULL);
         write_entry(out, lead, indent, 0, command->text, width);

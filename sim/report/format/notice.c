@@ -1,7 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "report/format/notice.h"
 
+#include "core/each.h"
 #include "core/formatted.h"
+#include "core/intern.h"
 #include "report/format/layout.h"
 
 static void notice_free(gpointer data)
@@ -28,13 +30,16 @@ ResultNotice *notices_add(GPtrArray *notices, NoticeKind kind, const char *forma
     return notice;
 }
 
+void notices_advise(GPtrArray *footnotes, const char *text, const char *advice, ...)
+{
+    notices_add(footnotes, NOTICE_FOOTNOTE, "%s", text)->advice = formatted_arguments(advice);
+}
+
 ResultNotice *notices_find(const GPtrArray *notices, const char *mark, const char *text)
 {
-    for (guint i = 0; i < notices->len; i++) {
-        ResultNotice *notice = notices->pdata[i];
+    FOR_POINTERS (ResultNotice, notice, notices)
         if (g_str_equal(notice->mark, mark) && g_str_equal(notice->text, text))
             return notice;
-    }
     return NULL;
 }
 
@@ -64,15 +69,12 @@ void notice_add_column(ResultNotice *footnote, const char *heading)
     if (!footnote->columns)
         footnote->columns = g_ptr_array_new();
 
-    gpointer interned = (gpointer)g_intern_string(heading);
-    if (!g_ptr_array_find(footnote->columns, interned, NULL))
-        g_ptr_array_add(footnote->columns, interned);
+    intern_add_once(footnote->columns, heading);
 }
 
 void notices_merge(GPtrArray *footnotes, const GPtrArray *more)
 {
-    for (guint i = 0; i < more->len; i++) {
-        const ResultNotice *notice = more->pdata[i];
+    FOR_POINTERS (const ResultNotice, notice, more) {
         ResultNotice *copy = notices_add_footnote(footnotes, notice->mark, notice->text);
         if (!copy->advice)
             copy->advice = g_strdup(notice->advice);

@@ -26,6 +26,8 @@ GPtrArray *notices_new(void);
 /* Appends a notice without a mark, and returns it. */
 ResultNotice *notices_add(GPtrArray *notices, NoticeKind kind, const char *format, ...) G_GNUC_PRINTF(3, 4);
 
+/* Appends a footnote with its advice, which is a format. */
+void notices_advise(GPtrArray *footnotes, const char *text, const char *advice, ...) G_GNUC_PRINTF(3, 4);
 /* Returns the notice with this mark and text, or NULL. */
 ResultNotice *notices_find(const GPtrArray *notices, const char *mark, const char *text);
 

@@ -43,8 +43,7 @@ static void choose_shown(Goals *goals)
 
     bool is_table = goals_form_table(goals->samples);
     guint ranges = 0, claims = 0;
-    for (guint i = 0; i < goals->all->len; i++) {
-        Goal *goal = goals->all->pdata[i];
+    FOR_POINTERS (Goal, goal, goals->all) {
         bool is_range = goal->expect->op == EXPECT_WITHIN && is_for_all(goal->expect, is_table);
         ranges += is_range;
         claims += !is_range && !goal->expect->against;
@@ -53,8 +52,7 @@ static void choose_shown(Goals *goals)
     }
 
     goals->form_table = is_table && (goals->has_criteria || (ranges && !claims));
-    for (guint i = 0; i < goals->all->len; i++) {
-        Goal *goal = goals->all->pdata[i];
+    FOR_POINTERS (Goal, goal, goals->all) {
         goal->is_shown = goals->form_table ? !goal->expect->against : goal->is_criterion;
         if (goal->is_shown)
             g_ptr_array_add(goals->shown, goal);
@@ -76,7 +74,7 @@ static void conclude(Goal *goal, const Plan *plan, const Samples *samples)
             (is_search && !(is_stored && row_facts(samples, row)->runs)))
             continue;
 
-        const GoalCondition *own = is_stored ? &goal->rows[row_index(samples, row)]->worst : &missing;
+        const GoalCondition *own = is_stored ? &goal->rows[row_index(samples, row)].worst : &missing;
         if (goal->variant && own->holds)
             continue;
 
@@ -91,8 +89,8 @@ static void conclude(Goal *goal, const Plan *plan, const Samples *samples)
 static void weigh_doubts(Goal *goal, Samples *samples)
 {
     FOR_ROWS (row, samples) {
-        const Verdict *verdict = goal->rows[row_index(samples, row)];
-        if (!verdict || !verdict->worst.holds)
+        const Verdict *verdict = &goal->rows[row_index(samples, row)];
+        if (!verdict->worst.holds)
             continue;
 
         more_runs_ask(samples, row, goal->holds && verdict_lacks_runs(verdict), verdict->runs_needed);
@@ -104,14 +102,10 @@ static void weigh_doubts(Goal *goal, Samples *samples)
 static Goal *goal_new(const Expect *expect, const Plan *plan, Samples *samples)
 {
     Goal *goal = g_new(Goal, 1);
-    *goal = (Goal){ expect, .rows = g_new0(Verdict *, row_count(samples)) };
-    FOR_ROWS (row, samples) {
-        if (!expectation_covers(expect, plan, samples, row))
-            continue;
-
-        Verdict verdict = goal_judge(expect, samples, row);
-        goal->rows[row_index(samples, row)] = g_memdup2(&verdict, sizeof verdict);
-    }
+    *goal = (Goal){ expect, .rows = g_new0(Verdict, row_count(samples)) };
+    FOR_ROWS (row, samples)
+        if (expectation_covers(expect, plan, samples, row))
+            goal->rows[row_index(samples, row)] = goal_judge(expect, samples, row);
 
     conclude(goal, plan, samples);
     weigh_doubts(goal, samples);
@@ -122,7 +116,7 @@ Goals *goals_judge(const Plan *plan, Samples *samples)
 {
     expectation_look_up(plan, samples);
     Goals *goals = g_new(Goals, 1);
-    *goals = (Goals){ plan, samples, g_ptr_array_new(), g_ptr_array_new(), .row_count = row_count(samples) };
+    *goals = (Goals){ plan, samples, g_ptr_array_new_with_free_func(g_free), .shown = g_ptr_array_new() };
     for (guint i = 0; i < plan->expects->len; i++)
         g_ptr_array_add(goals->all, goal_new(plan->expects->pdata[i], plan, samples));
     choose_shown(goals);
@@ -131,13 +125,8 @@ Goals *goals_judge(const Plan *plan, Samples *samples)
 
 void goals_free(Goals *goals)
 {
-    for (guint i = 0; i < goals->all->len; i++) {
-        Goal *goal = goals->all->pdata[i];
-        for (guint row = 0; row < goals->row_count; row++)
-            g_free(goal->rows[row]);
+    FOR_POINTERS (Goal, goal, goals->all)
         g_free(goal->rows);
-        g_free(goal);
-    }
 
     g_ptr_array_unref(goals->all);
     g_ptr_array_unref(goals->shown);
@@ -216,14 +205,9 @@ static void cell_add(GoalCell *cell, const Expect *goal, const GoalCondition *co
     if (is_first || (competes && is_worse(goal, condition, &cell->worst)))
         cell->worst = *condition;
 
-    if (!cell->cases++)
-        cell->verdict = GOAL_MET;
+    cell->cases++;
     cell->missed_cases += is_miss(own);
     cell->is_miss_proven |= is_miss(own) && own->is_proven;
-    if (cell->missed_cases)
-        cell->verdict = GOAL_MISSED;
-    else if (!own->is_proven)
-        cell->verdict = GOAL_NOT_PROVEN;
 }
 
 GoalCell goal_cell(const Goals *goals, const Goal *goal, guint variant)
@@ -235,6 +219,7 @@ GoalCell goal_cell(const Goals *goals, const Goal *goal, guint variant)
     /* A cell keeps this if the results lack its case. */
     GoalCell cell = { is_covered ? GOAL_MISSED : GOAL_MET, .is_covered = is_covered,
                       .worst = { .row = { variant, 0 }, .metric = expect->metric, .observed.value = NAN } };
+    bool has_doubt = false;
     for (guint point = 0; point < goals->samples->points->len; point++) {
         const Verdict *verdict = goal_verdict(goals, goal, (RowId){ variant, point });
         if (!verdict)
@@ -242,7 +227,11 @@ GoalCell goal_cell(const Goals *goals, const Goal *goal, guint variant)
 
         GoalRow own = row_of_verdict(verdict, 0, goals->samples);
         cell_add(&cell, goal->expect, &verdict->worst, &own);
+        has_doubt |= !own.is_proven;
     }
+
+    if (cell.cases && !cell.missed_cases)
+        cell.verdict = has_doubt ? GOAL_NOT_PROVEN : GOAL_MET;
     return cell;
 }
 

@@ -6,8 +6,8 @@
 /* One [expect] section. */
 typedef struct {
     const Expect *expect;
-    Verdict **rows; /* by row_index(); NULL for a row that it does not cover */
-    bool is_shown;  /* it is in Goals.shown */
+    Verdict *rows; /* by row_index(); read them with goal_verdict() */
+    bool is_shown; /* it is in Goals.shown */
 
     /* It is shown, and sets a limit on the better side of its metric for all variants.  The answer is about these. */
     bool is_criterion;
@@ -31,7 +31,6 @@ typedef struct Goals {
     GPtrArray *shown;
     bool has_criteria; /* among them */
     bool form_table;   /* the table shows them, and not the lines */
-    guint row_count;
 } Goals;
 
 /* Also tells more_runs_ask() what the verdicts need.  The plan and the results must outlive the table. */
@@ -47,7 +46,8 @@ static inline const Goal *goal_shown(const Goals *goals, guint index)
 /* Returns NULL if the goal does not cover the row. */
 static inline const Verdict *goal_verdict(const Goals *goals, const Goal *goal, RowId row)
 {
-    return goal->rows[row_index(goals->samples, row)];
+    const Verdict *verdict = &goal->rows[row_index(goals->samples, row)];
+    return verdict->expect ? verdict : NULL;
 }
 
 static inline bool goal_is_proven(const Goal *goal)
@@ -78,8 +78,8 @@ typedef enum {
 typedef struct {
     GoalOutcome outcome;
     bool is_proven;
-    guint
-        goal; /* for the lines: index in Goals.shown of that with this outcome; 0 for OUTCOME_MET and OUTCOME_MET_SO_FAR */
+    /* For the lines: index in Goals.shown of that with this outcome; 0 for OUTCOME_MET and OUTCOME_MET_SO_FAR. */
+    guint goal;
     bool rests_on_bound; /* as in Verdict, for some goal */
     bool lacks_windows;  /* some goal has DOUBT_NO_WINDOWS */
 } GoalRow;

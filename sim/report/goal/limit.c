@@ -201,8 +201,7 @@ bool expectation_find_metrics(const Expect *expect, const Samples *samples, GArr
 
 void expectation_look_up(const Plan *plan, Samples *samples)
 {
-    for (guint i = 0; i < plan->expects->len; i++) {
-        Expect *expect = plan->expects->pdata[i];
+    FOR_POINTERS (Expect, expect, plan->expects) {
         samples_add_zeros(samples, expect->metric);
 
         g_autoptr(GArray) found = g_array_new(FALSE, FALSE, sizeof(guint));

@@ -6,6 +6,7 @@
 
 #include "core/declared.h"
 #include "core/error.h"
+#include "core/intern.h"
 #include "core/metric_text.h"
 #include "report/format/layout.h"
 #include "report/interval/delivery_interval.h"
@@ -30,8 +31,7 @@ const char *condition_scope(const Samples *samples, const GoalCondition *conditi
     if (!condition->is_of_window)
         return headline_has_window(samples) ? " in the whole stream" : "";
 
-    g_autofree char *words = g_strconcat(" in the ", headline_window_words(samples), NULL);
-    return g_intern_string(words);
+    return intern_taken(g_strconcat(" in the ", headline_window_words(samples), NULL));
 }
 
 /* 98.97 % must not be printed as the 99 % that it misses. */
@@ -174,8 +174,7 @@ GError *goals_error(const Goals *goals, bool follows_table)
     const Samples *samples = goals->samples;
     g_autoptr(GString) text = g_string_new("");
     g_autoptr(GPtrArray) missed = g_ptr_array_new();
-    for (guint i = 0; i < goals->all->len; i++) {
-        const Goal *goal = goals->all->pdata[i];
+    FOR_POINTERS (const Goal, goal, goals->all) {
         if (goal->holds)
             continue;
         double value = goal->quoted.observed.value;
@@ -272,8 +271,7 @@ static char *proof_note(const Goals *goals)
     g_autoptr(GString) text = g_string_new("");
     g_autoptr(GPtrArray) reasons = g_ptr_array_new_with_free_func(g_free);
     g_autoptr(GPtrArray) others = g_ptr_array_new_with_free_func(g_free);
-    for (guint i = 0; i < goals->all->len; i++) {
-        const Goal *goal = goals->all->pdata[i];
+    FOR_POINTERS (const Goal, goal, goals->all) {
         if (!goal->doubtful)
             continue;
 
@@ -325,9 +323,8 @@ static char *cases_note(const Goals *goals, const Goal *goal)
         const char *share =
             expectation_finds_row(expect, plan, samples, i, &row) ? expectation_share(expect, samples, row) : NULL;
         double cases = share ? samples_named(samples, row, share).value : NAN;
-        if (!(cases < expectation_cases(expect->metric) - 1e-9) || cases >= least)
-            continue;
-        if (!goal_verdict(goals, goal, row)->worst.holds)
+        if (!(cases < expectation_cases(expect->metric) - 1e-9) || cases >= least ||
+            !goal_verdict(goals, goal, row)->worst.holds)
             continue;
 
         fewest = (Goal){ .variant = plan->variants[v], .point = plan->points[p].json };
@@ -410,11 +407,9 @@ static void add_absences(const Plan *plan, const Samples *samples, GPtrArray *no
         if (!samples_has_value(samples, operand))
             g_ptr_array_add(notes, absence_note(plan, samples, "metric", ratio->name, operand));
     }
-    for (guint i = 0; i < plan->expects->len; i++) {
-        const Expect *expect = plan->expects->pdata[i];
+    FOR_POINTERS (const Expect, expect, plan->expects)
         if (strchr(expect->metric, '[') && !samples_has_value(samples, expect->metric))
             g_ptr_array_add(notes, absence_note(plan, samples, "expect", expect->name, expect->metric));
-    }
 }
 
 GPtrArray *goals_notes(const Goals *goals)

@@ -73,9 +73,7 @@ GPtrArray *violation_texts(Samples *samples, const Plan *plan, const Goals *goal
     for (char **name = names; *name; name++)
         example_add(&examples, *name, NULL, NULL);
 
-    for (guint i = 0; i < plan->expects->len; i++) {
-        const Expect *expect = plan->expects->pdata[i];
+    FOR_POINTERS (const Expect, expect, plan->expects)
         example_add(&examples, expect->metric, expect->of, NULL);
-    }
     return examples.texts;
 }

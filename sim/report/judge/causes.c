@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "core/intern.h"
 #include "report/judge/cell.h"
 #include "report/judge/causes.h"
 
@@ -176,11 +177,9 @@ void causes_of_run(const RunResult *result, const char *except, GPtrArray *notic
 {
     g_auto(Causes) causes = causes_new(1);
     bool overloaded = overload_of_result(result);
-    for (guint i = 0; i < result->remarks->len; i++) {
-        const RemarkRow *row = &g_array_index(result->remarks, RemarkRow, i);
+    FOR_ITEMS (const RemarkRow, row, result->remarks)
         if (g_strcmp0(row->topic, except) != 0)
             causes_add(&causes, &(Remark){ .topic = row->topic, .text = row->text, .variant_overloaded = overloaded });
-    }
 
     g_ptr_array_sort(causes.list, by_importance);
     for (guint i = 0; i < causes.list->len; i++)
@@ -253,8 +252,7 @@ static void read_remarks(const Samples *samples, const char *except, Causes *cau
             const char *size = strchr(remark.topic, '='); /* 1.5.0 appended "=SIZE", and has no histogram */
             remark.store_size = size ? g_ascii_strtod(size + 1, NULL) : store_size_of_run(sizes, remark.run);
 
-            g_autofree char *plain = g_strndup(remark.topic, strcspn(remark.topic, "="));
-            remark.topic = g_intern_string(plain);
+            remark.topic = intern_taken(g_strndup(remark.topic, strcspn(remark.topic, "=")));
         }
 
         RowId id;

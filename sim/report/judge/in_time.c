@@ -12,6 +12,7 @@
 #include <math.h>
 
 #include "core/compare.h"
+#include "core/each.h"
 #include "report/format/value.h"
 #include "report/judge/comparison.h"
 #include "report/judge/flaw.h"
@@ -170,8 +171,7 @@ static GArray *test_columns(const InTime *in_time, const TestedPair *pair)
 /* The rows are known to differ, so a column needs no correction.  A notable lead makes the others irrelevant. */
 static void add_column_leads(GArray *leads, const GArray *columns)
 {
-    for (guint i = 0; i < columns->len; i++) {
-        const ShareTest *column = &g_array_index(columns, ShareTest, i);
+    FOR_ITEMS (const ShareTest, column, columns) {
         Lead lead = { column->time, column->finding.paired.difference.value };
         if (fabs(lead.size) >= NOTABLE_LEAD && finding_is_significant(&column->finding))
             g_array_append_val(leads, lead);
@@ -229,8 +229,7 @@ static Decision decide_sole_leader(const InTime *in_time, RowPair rows, Lead fir
     Winner winner = leader(first);
     SimTime first_doubt = SIM_NEVER;
     SimTime last_doubt = 0;
-    for (guint i = 0; i < columns->len; i++) {
-        const ShareTest *column = &g_array_index(columns, ShareTest, i);
+    FOR_ITEMS (const ShareTest, column, columns) {
         if (favors_rival(in_time, columns, column, winner)) {
             first_doubt = earlier(first_doubt, column->time);
             last_doubt = column->time;
@@ -316,8 +315,7 @@ static void judge_rows(InTime *in_time, const Pairing *pairings)
 
     find_leads(pairs, AT_MEDIAN, AT_TAIL, EARLY_LEVEL);
     find_leads(pairs, AT_END, AT_END, FINAL_LEVEL);
-    for (guint i = 0; i < pairs->len; i++) {
-        TestedPair *pair = &g_array_index(pairs, TestedPair, i);
+    FOR_ITEMS (TestedPair, pair, pairs) {
         pair->row->decision = decide(in_time, pair);
         pair->row->is_exact = pair->tests[AT_MEDIAN].finding.exact;
     }

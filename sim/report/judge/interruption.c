@@ -100,11 +100,10 @@ void interruption_explain(GPtrArray *footnotes)
     if (measure_is_built_in(INTERRUPTION_OPEN))
         return;
 
-    ResultNotice *note =
-        notices_add(footnotes, NOTICE_FOOTNOTE,
-                    "The study's own metric \"" INTERRUPTION_OPEN "\" replaces the built-in one. So an interruption "
-                    "that is still growing may lack its mark, or meet a goal.");
-    note->advice = g_strdup("Give your metric another name.");
+    notices_advise(footnotes,
+                   "The study's own metric \"" INTERRUPTION_OPEN "\" replaces the built-in one. So an interruption "
+                   "that is still growing may lack its mark, or meet a goal.",
+                   "Give your metric another name.");
 }
 
 /* The largest limit, so that the slowest row keeps a value.  It is rounded up to two digits, and to whole microseconds. */
@@ -125,9 +124,8 @@ static char *common_deadline(const Samples *samples)
 void interruption_explain_limits(const Samples *samples, GPtrArray *footnotes)
 {
     g_autofree char *line = common_deadline(samples);
-    ResultNotice *note = notices_add(
-        footnotes, NOTICE_FOOTNOTE,
-        "A slower row has a more generous limit of lateness. Its smaller interruption wins only if it also delivers "
-        "more within that limit.");
-    note->advice = g_strdup_printf("To give all the same limit, write \"%s\" in [scenario].", line);
+    notices_advise(footnotes,
+                   "A slower row has a more generous limit of lateness. Its smaller interruption wins only if it also "
+                   "delivers more within that limit.",
+                   "To give all the same limit, write \"%s\" in [scenario].", line);
 }

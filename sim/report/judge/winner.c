@@ -14,11 +14,6 @@
 
 /* ---- values that cannot be compared ---- */
 
-static double count_in(const Samples *samples, RowId row, const char *metric, const char *sender)
-{
-    return account_count(samples, row, metric, sender);
-}
-
 /* Losing slow work ends the work earlier, which can raise its rate. */
 static bool gains_rate_with_less_work(const Samples *samples, const Finding *finding)
 {
@@ -29,12 +24,13 @@ static bool gains_rate_with_less_work(const Samples *samples, const Finding *fin
     RowId faster = difference > 0 ? finding->rows.other : finding->rows.base;
     RowId slower = difference > 0 ? finding->rows.base : finding->rows.other;
     g_autofree char *sender = measure_object(finding->metric);
-    if (count_in(samples, faster, ACCOUNT_COMPLETED, sender) < count_in(samples, slower, ACCOUNT_COMPLETED, sender))
+    if (account_count(samples, faster, ACCOUNT_COMPLETED, sender) <
+        account_count(samples, slower, ACCOUNT_COMPLETED, sender))
         return true;
 
     /* The margin allows for a last call that the end of the run cuts off. */
-    return count_in(samples, faster, WORK_COMPLETED, sender) <
-           CAVEAT_FULL_COVERAGE * count_in(samples, slower, WORK_COMPLETED, sender);
+    return account_count(samples, faster, WORK_COMPLETED, sender) <
+           CAVEAT_FULL_COVERAGE * account_count(samples, slower, WORK_COMPLETED, sender);
 }
 
 /* Orders the rows by their values.  Returns false if these are equal or missing. */

@@ -37,11 +37,9 @@ static void failure_clear(gpointer data)
 /* The name of a failure does not matter, but a variant can have two equal ones. */
 static CaptionFailure *find_or_add(GArray *distinct, FailureOfVariant own, const char *label, const char *sentence)
 {
-    for (guint i = 0; i < distinct->len; i++) {
-        CaptionFailure *failure = &g_array_index(distinct, CaptionFailure, i);
+    FOR_ITEMS (CaptionFailure, failure, distinct)
         if (g_str_equal(failure->sentence, sentence) && !g_ptr_array_find(failure->variants, label, NULL))
             return failure;
-    }
 
     CaptionFailure failure = { g_intern_string(sentence), own, g_ptr_array_new(),
                                g_ptr_array_new_with_free_func(g_free) };
@@ -67,11 +65,10 @@ static void add_differing_keys(GPtrArray *keys, const Description *setup, guint 
         return;
 
     g_autoptr(GArray) differences = section_differences(first, of_first, second, of_second);
-    for (guint i = 0; i < differences->len; i++) {
-        const char *key = g_array_index(differences, SettingDifference, i).key;
-        if (has_effect(setup, start + a.place, a.title, key) || has_effect(setup, start + b.place, b.title, key))
-            texts_add_once(keys, g_strdup_printf("\"%s\"", key));
-    }
+    FOR_ITEMS (const SettingDifference, found, differences)
+        if (has_effect(setup, start + a.place, a.title, found->key) ||
+            has_effect(setup, start + b.place, b.title, found->key))
+            texts_add_once(keys, g_strdup_printf("\"%s\"", found->key));
 }
 
 /* A sentence leaves out some keys, so failures with the same one can still differ. */
@@ -128,11 +125,9 @@ static void add_further(Description *setup, guint count)
 
 static bool is_in_all(const Description *setup, const GArray *distinct, const char *sentence)
 {
-    for (guint i = 0; i < distinct->len; i++) {
-        const CaptionFailure *failure = &g_array_index(distinct, CaptionFailure, i);
+    FOR_ITEMS (const CaptionFailure, failure, distinct)
         if (failure->variants->len == setup->variants && g_str_equal(failure->sentence, sentence))
             return true;
-    }
     return false;
 }
 
@@ -157,11 +152,9 @@ static bool have_same_form(const Description *setup, const char *title, guint a,
 
     g_autoptr(GArray) differences =
         section_differences(variant_settings(setup, a), of_a, variant_settings(setup, b), of_b);
-    for (guint i = 0; i < differences->len; i++) {
-        const char *key = g_array_index(differences, SettingDifference, i).key;
-        if (g_str_equal(key, "kind") || !is_set(of_a, key) || !is_set(of_b, key))
+    FOR_ITEMS (const SettingDifference, difference, differences)
+        if (g_str_equal(difference->key, "kind") || !is_set(of_a, difference->key) || !is_set(of_b, difference->key))
             return false;
-    }
     return true;
 }
 
@@ -223,8 +216,7 @@ static void add_failures(Description *setup)
         differing += g_array_index(distinct, CaptionFailure, i).variants->len < setup->variants;
 
     guint shared = 0;
-    for (guint i = 0; i < distinct->len; i++) {
-        const CaptionFailure *failure = &g_array_index(distinct, CaptionFailure, i);
+    FOR_ITEMS (const CaptionFailure, failure, distinct) {
         bool is_shared = failure->variants->len == setup->variants;
         shared += is_shared;
         if (is_shared ? shared <= MAX_SHARED : differing <= MAX_DIFFERING)

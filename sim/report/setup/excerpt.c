@@ -11,8 +11,7 @@ enum { MAX_CALL_LENGTH = 160 };
 static glong shared_start(const char *value, const GPtrArray *others)
 {
     size_t most = 0;
-    for (guint i = 0; i < others->len; i++) {
-        const char *other = others->pdata[i];
+    FOR_POINTERS (const char, other, others) {
         size_t same = 0;
         while (other && value[same] && value[same] == other[same])
             same++;

@@ -89,8 +89,7 @@ static bool any_pays_headers(const Description *setup, guint first, guint stride
 /* A reader would expect these to travel over connections. */
 static bool has_large_packets(const Description *setup)
 {
-    for (guint i = 0; i < setup->rows->len; i++) {
-        const RowId *row = description_row(setup, i);
+    FOR_ITEMS (const RowId, row, setup->rows) {
         double bytes = samples_value(setup->samples, *row, "payload_bytes");
         if (bytes > LARGE_PACKET * samples_value(setup->samples, *row, "payload_messages"))
             return true;
@@ -193,12 +192,10 @@ static char *carried_rows_text(const Description *setup)
 static bool has_lost_messages(const Description *setup)
 {
     static const char *const losses[] = { "dropped_loss", "dropped_link_cut", "dropped_partition" };
-    for (guint i = 0; i < setup->rows->len; i++) {
-        const RowId *row = description_row(setup, i);
+    FOR_ITEMS (const RowId, row, setup->rows)
         for (size_t k = 0; k < G_N_ELEMENTS(losses); k++)
             if (samples_value(setup->samples, *row, losses[k]) > 0)
                 return true;
-    }
     return false;
 }
 

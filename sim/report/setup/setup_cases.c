@@ -48,12 +48,11 @@ static void add_section(Description *own, const Section *section)
 {
     const Ini *settings = NULL;
     g_autoptr(GPtrArray) keys = g_ptr_array_new();
-    for (guint i = 0; i < section->entries->len; i++) {
-        const char *key = g_array_index(section->entries, Entry, i).key;
-        const Ini *with_key = settings_with_own_key(own, section, key);
+    FOR_ENTRIES (entry, section) {
+        const Ini *with_key = settings_with_own_key(own, section, entry->key);
         settings = settings ? settings : with_key;
         if (with_key)
-            g_ptr_array_add(keys, (gpointer)key);
+            g_ptr_array_add(keys, (gpointer)entry->key);
     }
     if (!settings)
         return;

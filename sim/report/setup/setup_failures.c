@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "core/declared.h"
+#include "core/intern.h"
 #include "core/phrase.h"
 #include "failure/domains.h"
 #include "failure/metric_names.h"
@@ -374,8 +375,7 @@ static const char *form_in_row(const Description *setup, guint i, const Section 
 {
     const Section *own = settings_section(description_settings(setup, i), section->title);
     const char *kind = written_value(own, "kind"), *domains = written_value(own, DOMAINS_KEY);
-    g_autofree char *form = g_strconcat(kind, domains && !g_str_equal(domains, "off") ? " of domains" : "", NULL);
-    return g_intern_string(form);
+    return intern_taken(g_strconcat(kind, domains && !g_str_equal(domains, "off") ? " of domains" : "", NULL));
 }
 
 static bool has_one_form(const Description *setup, const Section *section)
@@ -571,11 +571,9 @@ static GHashTable *differing_failures(const Description *setup)
     for (guint i = 0; setup->variants > 1 && i < setup->rows->len; i++) {
         const Ini *first = description_settings(setup, i - i % setup->variants);
         g_autoptr(GArray) differences = settings_differences(first, description_settings(setup, i), MATCH_BY_NAME);
-        for (guint d = 0; d < differences->len; d++) {
-            const Section *section = g_array_index(differences, SettingDifference, d).section;
-            if (g_str_equal(section->kind, "failure"))
-                g_hash_table_add(titles, (gpointer)section->title);
-        }
+        FOR_ITEMS (const SettingDifference, difference, differences)
+            if (g_str_equal(difference->section->kind, "failure"))
+                g_hash_table_add(titles, (gpointer)difference->section->title);
     }
     return titles;
 }
@@ -640,8 +638,7 @@ static GPtrArray *failures_of_variant(const Description *setup, guint place, GHa
     g_autoptr(GPtrArray) sections = g_ptr_array_new();
     g_auto(Description) own = description_of_variant(setup, place);
     bool has_failures = false;
-    for (guint i = 0; i < own.sections->len; i++) {
-        Section *section = own.sections->pdata[i];
+    FOR_POINTERS (Section, section, own.sections) {
         has_failures |= g_str_equal(section->kind, "failure");
         if (g_hash_table_contains(differing, section->title))
             g_ptr_array_add(sections, section);

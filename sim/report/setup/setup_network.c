@@ -81,13 +81,8 @@ static void add_plain_property(Description *setup, const Section *section, const
             add_property(setup, properties[i].name, key, properties[i].scope);
 }
 
-static void add_bandwidth(Description *setup)
+static void add_unlimited_bandwidth(Description *setup, const Section *section, const char *key)
 {
-    add_plain_property(setup, NULL, "upload");
-    add_plain_property(setup, NULL, "download");
-    add_plain_property(setup, NULL, "link-bandwidth");
-    add_rate_limit(setup, NULL, "rate");
-    add_plain_property(setup, NULL, "classes");
 
     bool is_limited =
         any_is_set(setup, "network", "upload download link-bandwidth rate classes site-upload site-download") ||
@@ -179,8 +174,7 @@ static void add_held_source(Description *setup, const Section *section)
 {
     g_autofree char *metric = g_strdup_printf("sources[nodes.%s]", section->name);
     size_t holding = 0, runs = 0;
-    for (guint i = 0; i < setup->rows->len; i++) {
-        const RowId *row = description_row(setup, i);
+    FOR_ITEMS (const RowId, row, setup->rows) {
         holding += samples_named(setup->samples, *row, metric).count;
         runs += samples_named(setup->samples, *row, "events").count;
     }
@@ -232,14 +226,26 @@ static void add_link(Description *setup, const Section *section)
     phrase_section_end(setup, section, without_keys, without_keys);
 }
 
+/* In the order of the set-up.  A clause without keys is not for the lines of the variants. */
+static const Clause network_clauses[] = {
+    { "latency", add_latency },
+    { "access", add_plain_property },
+    { "jitter", add_plain_property },
+    { "upload", add_plain_property },
+    { "download", add_plain_property },
+    { "link-bandwidth", add_plain_property },
+    { "rate shaped", add_rate_limit },
+    { "classes", add_plain_property },
+    { "", add_unlimited_bandwidth },
+    { "loss", add_loss },
+    { "sites site-upload site-download", add_sites },
+    { 0 },
+};
+
 void setup_add_network(Description *setup, const char *stored)
 {
-    add_latency(setup, NULL, "latency");
-    add_plain_property(setup, NULL, "access");
-    add_plain_property(setup, NULL, "jitter");
-    add_bandwidth(setup);
-    add_loss(setup, NULL, "loss");
-    add_sites(setup, NULL, "sites");
+    for (const Clause *clause = network_clauses; clause->keys; clause++)
+        clause->add(setup, NULL, clause->keys);
     g_string_append(setup->text, stored);
 
     phrase_sections(setup, "network", "networks", phrase_other_keys);
@@ -247,18 +253,7 @@ void setup_add_network(Description *setup, const char *stored)
     phrase_sections(setup, "link", "special links", add_link);
 }
 
-const SectionWording network_wording = { "network", NULL,
-                                         (const Clause[]){ { "latency", add_latency },
-                                                           { "access", add_plain_property },
-                                                           { "jitter", add_plain_property },
-                                                           { "upload", add_plain_property },
-                                                           { "download", add_plain_property },
-                                                           { "link-bandwidth", add_plain_property },
-                                                           { "rate shaped", add_rate_limit },
-                                                           { "classes", add_plain_property },
-                                                           { "loss", add_loss },
-                                                           { "sites site-upload site-download", add_sites },
-                                                           { 0 } } };
+const SectionWording network_wording = { "network", NULL, network_clauses };
 
 const SectionWording node_set_wording = { "nodes", add_node_set_subject,
                                           (const Clause[]){ { "members", add_members }, { 0 } } };

@@ -108,7 +108,7 @@ void description_clear(Description *setup)
 
 const Ini *description_settings(const Description *setup, guint i)
 {
-    return settings_of(setup->samples, (RowId){ description_row(setup, i)->variant, description_row(setup, i)->point });
+    return settings_of(setup->samples, *description_row(setup, i));
 }
 
 /* The value that the rows have unless their variants or cases set another; NULL if there is none, or several. */
@@ -264,21 +264,17 @@ bool description_ignores(const Description *setup, const char *section, const ch
 Range description_means(const Description *setup, const char *metric)
 {
     Range means = RANGE_EMPTY;
-    for (guint i = 0; i < setup->rows->len; i++) {
-        const RowId *row = description_row(setup, i);
+    FOR_ITEMS (const RowId, row, setup->rows)
         range_add(&means, samples_named(setup->samples, *row, metric).value);
-    }
     return means;
 }
 
 Range description_publications(const Description *setup)
 {
     Range due = RANGE_EMPTY;
-    for (guint i = 0; i < setup->rows->len; i++) {
-        const RowId *row = description_row(setup, i);
+    FOR_ITEMS (const RowId, row, setup->rows)
         range_add(&due, samples_named(setup->samples, *row, "publications").value +
                             samples_value(setup->samples, *row, "publications_skipped"));
-    }
     return due;
 }
 

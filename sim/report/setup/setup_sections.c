@@ -218,8 +218,7 @@ static void add_section(SectionEntries *entries, const Description *setup, const
 static void add_role(SectionEntries *entries, const Description *setup, MessagingRole role)
 {
     guint count = 0;
-    for (guint i = 0; setup->variants && i < setup->sections->len; i++) {
-        const Section *section = setup->sections->pdata[i];
+    FOR_SECTIONS (section, setup->sections) {
         const KindRole *declared = section->name ? section_role(section->kind) : NULL;
         if (declared && declared->role == role && count++ < MAX_OF_ROLE)
             add_section(entries, setup, section, role);

@@ -6,6 +6,7 @@
  * show the names of their kinds. */
 #include <string.h>
 
+#include "core/intern.h"
 #include "report/answer/answer.h"
 #include "report/setup/sentences.h"
 #include "report/setup/setup_sections.h"
@@ -122,8 +123,7 @@ G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(PhraseUsage, phrase_usage_clear)
 
 static const char *slot_of(const char *section, const char *key)
 {
-    g_autofree char *path = g_strconcat(section, ".", key, NULL);
-    return g_intern_string(path);
+    return intern_taken(g_strconcat(section, ".", key, NULL));
 }
 
 static void item_clear(gpointer data)
@@ -260,8 +260,7 @@ static void add_sentence(Line *line, const Section *section, const Sentence *sen
 {
     g_autoptr(GString) keys = g_string_new("");
     GString *identity = g_string_new(section->title);
-    for (guint i = 0; i < sentence->keys->len; i++) {
-        const char *key = sentence->keys->pdata[i];
+    FOR_POINTERS (const char, key, sentence->keys) {
         g_string_append_printf(keys, " %s", key);
         g_string_append_printf(identity, "\n%s\n%s", key, section_entry(section, key)->value);
     }
@@ -377,8 +376,7 @@ static bool has_item(const GArray *items, const Item *wanted, bool or_replacemen
 static char *join_own(const Description *setup, const GArray *items, GHashTable *counts, const GArray *except)
 {
     GString *text = g_string_new("");
-    for (guint i = 0; i < items->len; i++) {
-        const Item *item = &g_array_index(items, Item, i);
+    FOR_ITEMS (const Item, item, items) {
         if (is_shared(setup, item, counts) || has_item(except, item, false))
             continue;
 
@@ -478,10 +476,8 @@ VariantLines variant_lines_new(const Description *setup)
 {
     g_autoptr(GArray) differing = differing_keys(setup, NULL);
     g_autoptr(GHashTable) slots = g_hash_table_new(NULL, NULL);
-    for (guint i = 0; i < differing->len; i++) {
-        const SettingDifference *difference = &g_array_index(differing, SettingDifference, i);
+    FOR_ITEMS (const SettingDifference, difference, differing)
         g_hash_table_add(slots, (gpointer)slot_of(difference->section->title, difference->key));
-    }
 
     g_auto(PhraseUsage) usage = phrase_usage_new(setup->samples);
     g_auto(SectionEntries) sections = section_entries_new(setup);

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "report/stored/account.h"
 
+#include "core/intern.h"
 #include "core/metric_text.h"
 #include "ipc/host/drops.h"
 #include "model/role.h"
@@ -13,8 +14,7 @@
 
 const char *account_metric(const char *metric, const char *section)
 {
-    g_autofree char *name = section ? g_strdup_printf("%s[%s]", metric, section) : g_strdup(metric);
-    return g_intern_string(name);
+    return intern_taken(section ? g_strdup_printf("%s[%s]", metric, section) : g_strdup(metric));
 }
 
 double account_count(const Samples *samples, RowId row, const char *metric, const char *section)

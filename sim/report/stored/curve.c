@@ -5,6 +5,7 @@
 #include <stdlib.h>
 
 #include "core/compare.h"
+#include "core/each.h"
 #include "metric/window.h"
 #include "report/stored/headline.h"
 #include "report/stored/vintage.h"
@@ -40,8 +41,7 @@ static RowTimes *curve_read(const Samples *samples, RowId row, const char *metri
 
     /* The latencies of the whole stream show best where the times lie in a bucket. */
     const RowTimes *stream = times_of_row(samples, row, measure_of_same_part("latency_p50_ms", metric));
-    for (guint i = 0; i < curves->cases->len; i++) {
-        const Sample *run = &g_array_index(curves->cases, Sample, i);
+    FOR_ITEMS (const Sample, run, curves->cases) {
         const RunTimes *own = find_of_part(samples, row, histogram, metric, run->replication)
                                   ?: find_of_part(samples, row, HISTOGRAM_CURVE, metric, run->replication);
         double total = run_times_count(own);

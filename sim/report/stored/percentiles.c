@@ -4,6 +4,7 @@
 #include <math.h>
 
 #include "core/compare.h"
+#include "core/each.h"
 #include "core/metric_text.h"
 #include "report/stored/estimator.h"
 #include "report/stored/times.h"
@@ -41,8 +42,7 @@ static double level_in(const Samples *samples, RowId row, const char *metric, co
 
     const GArray *cases = times_of_row(samples, row, metric)->cases;
     double arrived = 0, all = 0;
-    for (guint i = 0; i < cases->len; i++) {
-        const Sample *run = &g_array_index(cases, Sample, i);
+    FOR_ITEMS (const Sample, run, cases) {
         if (!g_array_binary_search((GArray *)runs, run, compare_u32, NULL))
             continue;
 
@@ -107,8 +107,7 @@ static double linearize(const Samples *samples, RowId row, const char *metric, G
 static GArray *shares_of_arrivals(const RowTimes *times, const GArray *runs, double limit)
 {
     GArray *shares = g_array_copy((GArray *)runs);
-    for (guint i = 0; i < shares->len; i++) {
-        Sample *run = &g_array_index(shares, Sample, i);
+    FOR_ITEMS (Sample, run, shares) {
         const RunTimes *own = times_of_run(times, run->replication);
         run->numerator = run_times_up_to_bucket(own, limit);
         run->denominator = run_times_count(own);

@@ -244,11 +244,9 @@ static void clear_differences(Ini *shared, const Ini *other)
 {
     FOR_SECTIONS (section, shared->sections) {
         const Section *counterpart = ini_section(other, section->type, section->name);
-        for (guint e = 0; e < section->entries->len; e++) {
-            Entry *entry = &g_array_index(section->entries, Entry, e);
+        FOR_ITEMS (Entry, entry, section->entries)
             if (g_strcmp0(entry->value, written_value(counterpart, entry->key)) != 0)
                 entry->value = NULL;
-        }
     }
 }
 

@@ -56,8 +56,7 @@ static void add_point(Groups *points, const char *section, const char *name, con
 /* Variants share a heading if they have a value at the same points.  A line break separates the value from these. */
 static void add_variant(Groups *variants, const char *variant, const Groups *points, guint point_count)
 {
-    for (guint i = 0; i < points->headings->len; i++) {
-        const char *assignment = points->headings->pdata[i];
+    FOR_POINTERS (const char, assignment, points->headings) {
         g_autoptr(GString) heading = g_string_append_c(g_string_new(assignment), '\n');
         append_names(heading, " at ", "; ", g_hash_table_lookup(points->names, assignment), point_count);
         groups_add(variants, heading->str, variant);
@@ -89,8 +88,7 @@ GPtrArray *supplied_lines_of_plan(const Plan *plan)
         g_auto(Groups) points = groups_new();
         for (uint32_t p = 0; p < plan->point_count; p++) {
             const GArray *supplied = plan->scenarios[v * plan->point_count + p]->supplied;
-            for (guint i = 0; i < supplied->len; i++) {
-                const Supplied *one = &g_array_index(supplied, Supplied, i);
+            FOR_ITEMS (const Supplied, one, supplied) {
                 Entry entry = { .key = one->param->name, .value = one->value };
                 add_point(&points, one->section, one->name, &entry, plan->points[p].label);
             }

@@ -174,8 +174,7 @@ static RowTimes *row_times_new(const Samples *samples, RowId row, const char *me
 
     bool is_stored = samples_find(samples->metrics, metric) >= 0;
     bool is_complete = samples_find(samples->metrics, counted) >= 0 || !is_stored;
-    for (guint i = 0; i < times->cases->len; i++) {
-        const Sample *cases = &g_array_index(times->cases, Sample, i);
+    FOR_ITEMS (const Sample, cases, times->cases) {
         guint index = row_index(samples, row);
         RunTimes *own = histograms_find(histograms_of(samples), histogram, index, cases->replication);
         RunTimes *all = histograms_find(histograms_of(samples), of_all, index, cases->replication);

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The table of `[scenario] answer`, which replaces the default tables. */
+#include "core/intern.h"
 #include "core/units.h"
 #include "report/answer/answer.h"
 #include "report/format/layout.h"
@@ -11,18 +12,11 @@
 #include "report/summary/builder_private.h"
 #include "report/summary/messaging.h"
 
-static void add_once(GPtrArray *metrics, const char *metric)
-{
-    gpointer name = (gpointer)g_intern_string(metric);
-    if (!g_ptr_array_find(metrics, name, NULL))
-        g_ptr_array_add(metrics, name);
-}
-
 static void add_with_late(GPtrArray *metrics, const Samples *samples, const char *metric)
 {
-    add_once(metrics, metric);
+    intern_add_once(metrics, metric);
     if (g_str_equal(metric, "delivery_ratio") && account_occurs(samples, LATE_RATIO))
-        add_once(metrics, LATE_RATIO);
+        intern_add_once(metrics, LATE_RATIO);
 }
 
 static void add_headline(GPtrArray *metrics, const Samples *samples, bool by_sender)
@@ -36,7 +30,7 @@ static void add_headline(GPtrArray *metrics, const Samples *samples, bool by_sen
     g_autoptr(GPtrArray) senders = messaging_compared_senders(samples);
     for (guint i = 0; i < senders->len; i++)
         for (const char *const *share = work_metrics(samples); measure_is_share(*share); share++)
-            add_once(metrics, account_metric(*share, by_sender ? senders->pdata[i] : NULL));
+            intern_add_once(metrics, account_metric(*share, by_sender ? senders->pdata[i] : NULL));
 }
 
 GPtrArray *summary_answer_metrics(const Samples *samples, bool by_sender)
@@ -52,7 +46,7 @@ GPtrArray *summary_answer_metrics(const Samples *samples, bool by_sender)
     for (char **name = names; *name; name++) {
         g_autoptr(GArray) found = g_array_new(FALSE, FALSE, sizeof(guint));
         if (!look_up_stored(samples, *name, found))
-            add_once(metrics, *name);
+            intern_add_once(metrics, *name);
         for (guint i = 0; i < found->len; i++)
             add_with_late(metrics, samples, samples_metric(samples, g_array_index(found, guint, i)));
     }
@@ -66,7 +60,7 @@ static const char *caption_of(const Samples *samples, const GPtrArray *columns)
     for (guint c = 0; c < columns->len; c++) {
         const char *metric = ((const SummaryColumn *)columns->pdata[c])->metric;
         g_autofree char *noun = measure_noun(headline_ratio_period(samples, metric) ? "delivery_ratio" : metric);
-        add_once(nouns, account_words(samples, noun));
+        intern_add_once(nouns, account_words(samples, noun));
     }
 
     g_autofree char *list = layout_list(nouns);

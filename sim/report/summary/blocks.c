@@ -18,8 +18,7 @@
 
 static void add_fields(Document *document, const Samples *samples, const GPtrArray *fields)
 {
-    for (guint i = 0; i < fields->len; i++) {
-        const SetupField *field = fields->pdata[i];
+    FOR_POINTERS (const SetupField, field, fields) {
         if (field->name) {
             document_named_field(document, field->label, field->name, field->text);
         } else if (field->variant < 0) {

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "core/each.h"
 #include "report/summary/builder_private.h"
 
+#include "core/intern.h"
 #include "core/metric_text.h"
 #include "report/format/layout.h"
 #include "report/summary/blocks.h"
@@ -11,7 +13,7 @@ TableBuilder builder_begin(Summary *summary)
                            .samples = summary->samples,
                            .shown = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL),
                            .columns = g_ptr_array_new_with_free_func(column_free),
-                           .zeros = g_ptr_array_new_with_free_func(g_free) };
+                           .zeros = g_ptr_array_new() };
 }
 
 /* ---- columns ---- */
@@ -42,9 +44,8 @@ void builder_add_unless_zero(TableBuilder *builder, const char *metric, guint op
     }
 
     g_autofree char *heading = column_heading(builder->samples, metric);
-    if (g_hash_table_add(builder->shown, g_strdup(metric)) &&
-        !g_ptr_array_find_with_equal_func(builder->zeros, heading, g_str_equal, NULL))
-        g_ptr_array_add(builder->zeros, g_steal_pointer(&heading));
+    if (g_hash_table_add(builder->shown, g_strdup(metric)))
+        intern_add_once(builder->zeros, heading);
 }
 
 void builder_add_group(TableBuilder *builder, const char *group)
@@ -52,8 +53,7 @@ void builder_add_group(TableBuilder *builder, const char *group)
     /* The fallback is the only result of its scenario, so it gets intervals like a delivery ratio. */
     guint options = g_str_equal(group, SUMMARY_FALLBACK) ? COLUMN_INTERVALS : 0;
     const Samples *samples = builder->samples;
-    for (guint m = 0; m < samples->metrics->len; m++) {
-        const char *name = samples_metric(samples, m);
+    FOR_POINTERS (const char, name, samples->metrics) {
         if (g_strcmp0(metric_text(measure_find(name), METRIC_SUMMARY), group) != 0)
             continue;
 
@@ -67,11 +67,9 @@ void builder_add_group(TableBuilder *builder, const char *group)
 
 void builder_name_periods(TableBuilder *builder)
 {
-    for (guint c = 0; c < builder->columns->len; c++) {
-        SummaryColumn *column = builder->columns->pdata[c];
+    FOR_POINTERS (SummaryColumn, column, builder->columns)
         if (column->metric && !column->group)
             column->group = cell_period(builder->samples, column->metric);
-    }
 }
 
 /* ---- details ---- */

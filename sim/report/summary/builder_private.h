@@ -12,7 +12,7 @@ typedef struct {
     GPtrArray *columns; /* of the table under construction */
     guint marks;        /* of the finished tables */
     guint sections;     /* the number of wanted columns that are about one section each */
-    GPtrArray *zeros;   /* the headings (char *) of the columns that this table omits, because they are always 0 */
+    GPtrArray *zeros;   /* the headings (interned) of the columns that this table omits, because they are always 0 */
 } TableBuilder;
 
 TableBuilder builder_begin(Summary *summary);

@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The columns and cells of a table of `compare`. */
+#include "core/compare.h"
+#include "core/each.h"
 #include "report/format/layout.h"
 #include "report/stored/sweep_mean.h"
 #include "report/stored/sweep_scope.h"
@@ -31,7 +33,7 @@ int differences_order(const Samples *samples, RowPair one, RowPair other)
         if (order)
             return order;
     }
-    return (one.base.point > other.base.point) - (one.base.point < other.base.point);
+    return COMPARE(one.base.point, other.base.point);
 }
 
 /* ---- names ---- */
@@ -73,8 +75,7 @@ static Columns columns_of(const DifferenceTable *content)
     for (guint i = 0; i < content->pairs->len; i++)
         has.rival |= differences_pair(content, i).other.variant != first.other.variant;
 
-    for (guint q = 0; q < content->quantities->len; q++) {
-        const ComparedQuantity *quantity = content->quantities->pdata[q];
+    FOR_POINTERS (const ComparedQuantity, quantity, content->quantities) {
         for (guint i = 0; quantity->findings && i < content->pairs->len; i++) {
             const Finding *finding = differences_finding(content, quantity, i);
             bool is_shown = finding->decision.obstacle == OBSTACLE_NONE;

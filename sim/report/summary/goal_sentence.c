@@ -14,22 +14,17 @@
 #include "report/summary/cell_text.h"
 #include "scenario/own/time_metrics.h"
 
-typedef struct {
-    const Samples *samples;
-    const Goals *goals;
-    const Scale *scales; /* of each goal */
-} Sentence;
-
 /* The rows of a series from `first` to before `end`, which have one verdict. */
 typedef struct {
     const Goals *goals;
+    const Scale *scales; /* of each goal */
     SeriesText *out;
     guint first, end;
 } Stretch;
 
-static const Expect *goal_at(const Sentence *sentence, guint index)
+static const Expect *goal_at(const Goals *goals, guint index)
 {
-    return goal_shown(sentence->goals, index)->expect;
+    return goal_shown(goals, index)->expect;
 }
 
 /* ---- the goals; free all texts ---- */
@@ -114,14 +109,13 @@ static char *goal_text(const Samples *samples, const Expect *goal, const Expect 
     return g_strdup_printf("%s%s for %s%s", noun, limit, name, rest);
 }
 
-static void append_goals(GString *text, const Sentence *sentence)
+static void append_goals(GString *text, const Goals *goals)
 {
-    g_autoptr(GPtrArray) goals = g_ptr_array_new_with_free_func(g_free);
-    for (guint i = 0; i < sentence->goals->shown->len; i++)
-        g_ptr_array_add(goals, goal_text(sentence->samples, goal_at(sentence, i), i ? goal_at(sentence, i - 1) : NULL));
-
-    g_autofree char *list = layout_list(goals);
-    g_string_append_printf(text, "The %s %s", goals->len > 1 ? "goals are" : "goal is", list);
+    g_autoptr(GPtrArray) limits = g_ptr_array_new_with_free_func(g_free);
+    for (guint i = 0; i < goals->shown->len; i++)
+        g_ptr_array_add(limits, goal_text(goals->samples, goal_at(goals, i), i ? goal_at(goals, i - 1) : NULL));
+    g_autofree char *list = layout_list(limits);
+    g_string_append_printf(text, "The %s %s", limits->len > 1 ? "goals are" : "goal is", list);
 }
 
 /* ---- rows with one verdict ---- */
@@ -175,9 +169,9 @@ static const char *scope_of(const Samples *samples, const Expect *goal, const Go
     return verdict->is_of_window || is_background ? condition_scope(samples, verdict) : "";
 }
 
-static char *verdict_value(const Sentence *sentence, guint goal, const GoalCondition *verdict)
+static char *verdict_value(const Stretch *stretch, guint goal, const GoalCondition *verdict)
 {
-    const Expect *expect = goal_at(sentence, goal);
+    const Expect *expect = goal_at(stretch->goals, goal);
     double value = verdict->observed.value;
     bool quotes_share = verdict->holds ? condition_needs_share(expect, verdict) : !isnan(value);
     char *share = quotes_share ? goal_share_text(expect, verdict) : NULL;
@@ -186,32 +180,32 @@ static char *verdict_value(const Sentence *sentence, guint goal, const GoalCondi
     if (verdict->lacks_receivers)
         return g_strdup("no receiver is left");
 
-    guint marks = cell_beside_goal(sentence->samples, verdict->row, verdict->metric).marks;
-    g_autofree char *number = goal_value_text(expect, value, marks, sentence->scales[goal]);
-    return isnan(value) ? g_steal_pointer(&number) : value_with_unit(number, sentence->scales[goal]);
+    guint marks = cell_beside_goal(stretch->goals->samples, verdict->row, verdict->metric).marks;
+    g_autofree char *number = goal_value_text(expect, value, marks, stretch->scales[goal]);
+    return isnan(value) ? g_steal_pointer(&number) : value_with_unit(number, stretch->scales[goal]);
 }
 
-static char *value_at(const Sentence *sentence, const Stretch *stretch, guint goal, guint index)
+static char *value_at(const Stretch *stretch, guint goal, guint index)
 {
     GoalCondition verdict = condition_at(stretch, goal, index);
-    g_autofree char *value = verdict_value(sentence, goal, &verdict);
-    return g_strconcat(value, scope_of(sentence->samples, goal_at(sentence, goal), &verdict), NULL);
+    g_autofree char *value = verdict_value(stretch, goal, &verdict);
+    return g_strconcat(value, scope_of(stretch->goals->samples, goal_at(stretch->goals, goal), &verdict), NULL);
 }
 
 /* Appends the value that is closest to the limit, with its place unless all rows print the same. */
-static void append_closest_value(const Sentence *sentence, const Stretch *stretch, guint goal)
+static void append_closest_value(const Stretch *stretch, guint goal)
 {
     guint closest = stretch->first;
-    g_autofree char *first = value_at(sentence, stretch, goal, closest);
+    g_autofree char *first = value_at(stretch, goal, closest);
     bool is_level = true;
     for (guint i = stretch->first + 1; i < stretch->end; i++) {
-        g_autofree char *own = value_at(sentence, stretch, goal, i);
+        g_autofree char *own = value_at(stretch, goal, i);
         is_level &= g_str_equal(own, first);
         if (distance_at(stretch, goal, i) < distance_at(stretch, goal, closest))
             closest = i;
     }
 
-    g_autofree char *value = value_at(sentence, stretch, goal, closest);
+    g_autofree char *value = value_at(stretch, goal, closest);
     if (!is_level)
         g_string_append(stretch->out->text, is_met(stretch) ? "at worst " : "at best ");
     g_string_append(stretch->out->text, value);
@@ -220,19 +214,19 @@ static void append_closest_value(const Sentence *sentence, const Stretch *stretc
 }
 
 /* A stretch with one neighbor names only the border to it, so its value is that at the border. */
-static void append_value(const Sentence *sentence, const Stretch *stretch, guint goal)
+static void append_value(const Stretch *stretch, guint goal)
 {
-    g_autofree char *name = metric_name(sentence->samples, goal_at(sentence, goal)->metric);
-    if (sentence->goals->shown->len > 1 && !names_share(stretch, stretch->first))
+    g_autofree char *name = metric_name(stretch->goals->samples, goal_at(stretch->goals, goal)->metric);
+    if (stretch->goals->shown->len > 1 && !names_share(stretch, stretch->first))
         g_string_append_printf(stretch->out->text, "%s ", name);
 
     bool begins_series = stretch->first == 0;
     if (begins_series == (stretch->end == stretch->out->series->rows->len)) {
-        append_closest_value(sentence, stretch, goal);
+        append_closest_value(stretch, goal);
         return;
     }
 
-    g_autofree char *value = value_at(sentence, stretch, goal, begins_series ? stretch->end - 1 : stretch->first);
+    g_autofree char *value = value_at(stretch, goal, begins_series ? stretch->end - 1 : stretch->first);
     g_string_append(stretch->out->text, value);
 }
 
@@ -249,7 +243,7 @@ static void append_omissions(const Stretch *stretch)
 
 /* A miss names the value of the missed goal, and a success those of all goals.  "Not met throughout" would seem to say
  * that it is met somewhere. */
-static void append_stretch(const Sentence *sentence, const Stretch *stretch)
+static void append_stretch(const Stretch *stretch)
 {
     GString *text = stretch->out->text;
     g_string_append_printf(text, "%s%s", text->len ? "; " : "", is_met(stretch) ? "met" : "not met");
@@ -260,10 +254,10 @@ static void append_stretch(const Sentence *sentence, const Stretch *stretch)
     bool is_clause = names_share(stretch, stretch->first) && stretch->out->series->rows->len == 1;
     const char *opening = is_clause ? ": " : " (";
     guint first = is_met(stretch) ? 0 : verdict_at(stretch, stretch->first).goal;
-    guint end = is_met(stretch) ? sentence->goals->shown->len : first + 1;
+    guint end = is_met(stretch) ? stretch->goals->shown->len : first + 1;
     for (guint goal = first; goal < end; goal++) {
         g_string_append(text, goal == first ? opening : ", ");
-        append_value(sentence, stretch, goal);
+        append_value(stretch, goal);
     }
 
     series_append_overload(stretch->out, stretch->first, stretch->end);
@@ -281,13 +275,14 @@ static bool stretch_continues(const Stretch *stretch)
            names_share(stretch, stretch->first) == names_share(stretch, stretch->end);
 }
 
-static char *series_text(const Sentence *sentence, const Study *study, const Series *series)
+static char *series_text(const Goals *goals, const Scale *scales, const Study *study, const Series *series)
 {
     SeriesText out = { study, series, g_string_new(""), false };
-    for (guint first = 0, end = 1; first < series->rows->len; first = end++) {
-        while (end < series->rows->len && stretch_continues(&(Stretch){ sentence->goals, &out, first, end }))
-            end++;
-        append_stretch(sentence, &(Stretch){ sentence->goals, &out, first, end });
+    for (Stretch stretch = { goals, scales, &out, 0, 1 }; stretch.first < series->rows->len;
+         stretch.first = stretch.end++) {
+        while (stretch.end < series->rows->len && stretch_continues(&stretch))
+            stretch.end++;
+        append_stretch(&stretch);
     }
     return g_string_free(out.text, FALSE);
 }
@@ -328,18 +323,17 @@ void goal_add_lines(Document *document, const Goals *goals)
 {
     const Samples *samples = goals->samples;
     g_autofree Scale *scales = g_new(Scale, goals->shown->len);
-    Sentence sentence = { samples, goals, scales };
     for (guint goal = 0; goal < goals->shown->len; goal++)
-        scales[goal] = cell_scale(samples, goal_at(&sentence, goal)->metric);
+        scales[goal] = cell_scale(samples, goal_at(goals, goal)->metric);
 
     g_autoptr(Study) study = study_new(samples);
     g_autoptr(GPtrArray) texts = g_ptr_array_new_with_free_func(g_free);
     for (guint s = 0; s < study->series->len; s++)
-        g_ptr_array_add(texts, series_text(&sentence, study, study->series->pdata[s]));
+        g_ptr_array_add(texts, series_text(goals, scales, study, study->series->pdata[s]));
 
     g_autoptr(GString) title = g_string_new("");
     g_autofree char *range = study->axis ? study_axis_range(study) : NULL;
-    append_goals(title, &sentence);
+    append_goals(title, goals);
     if (range && texts->len == 1) {
         document_paragraph(document, "%s.", title->str);
         document_line(document, "By %s: %s.", range, (const char *)texts->pdata[0]);

@@ -159,8 +159,7 @@ static guint add_row(Table *table, const Goals *goals, guint variant, bool names
         table_take(table, layout_variant(samples_label(samples, variant), variant));
 
     guint marks = 0;
-    for (guint i = 0; i < goals->shown->len; i++) {
-        const Goal *goal = goal_shown(goals, i);
+    FOR_POINTERS (const Goal, goal, goals->shown) {
         GoalCell cell = goal_cell(goals, goal, variant);
         if (!cell.is_covered) {
             table_row(table, "", "", NULL);
@@ -319,12 +318,12 @@ static Table *table_of(const Goals *goals, bool names_cases)
     marks_explain(samples, marks, notes);
     table_add_notes(table, notes);
     explain_lack_of_winner(table, goals);
-    for (guint i = 0; i < goals->shown->len; i++)
-        explain_cases(table, goals, goal_shown(goals, i), names_cases);
-    for (guint i = 0; i < goals->shown->len; i++)
-        explain_misses(table, goals, goal_shown(goals, i));
-    for (guint i = 0; i < goals->shown->len; i++)
-        explain_metric(table, goal_shown(goals, i)->expect->metric);
+    FOR_POINTERS (const Goal, goal, goals->shown)
+        explain_cases(table, goals, goal, names_cases);
+    FOR_POINTERS (const Goal, goal, goals->shown)
+        explain_misses(table, goals, goal);
+    FOR_POINTERS (const Goal, goal, goals->shown)
+        explain_metric(table, goal->expect->metric);
     explain_doubts(table, goals);
     return table;
 }

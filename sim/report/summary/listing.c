@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "core/each.h"
 #include "report/format/layout.h"
 #include "report/summary/blocks.h"
 #include "report/summary/goals.h"
@@ -66,8 +67,7 @@ static void explain_equal_trials(Table *table, const Summary *summary, guint met
     const Samples *samples = summary->samples;
     const char *name = samples_metric(samples, metric);
     const Estimate *widest = NULL;
-    for (guint i = 0; i < summary->rows->len; i++) {
-        const SummaryRow *row = summary_row(summary, i);
+    FOR_ITEMS (const SummaryRow, row, summary->rows) {
         JudgedCell shown = cell_judge(samples, row->id, name);
         const CellEstimates *cell = samples_cell(samples, row->id, metric);
         bool shows_interval = shown.estimate.low < shown.estimate.high;

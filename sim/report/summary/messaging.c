@@ -62,8 +62,7 @@ static void divide_rows(Draft *draft, SectionsOf *sections_of, const char *headi
 static guint most_sections(const Summary *summary, SectionsOf *sections_of)
 {
     guint most = 0;
-    for (guint i = 0; i < summary->rows->len; i++) {
-        const SummaryRow *row = summary_row(summary, i);
+    FOR_ITEMS (const SummaryRow, row, summary->rows) {
         g_autoptr(GPtrArray) sections = sections_of(summary->samples, row->id);
         most = MAX(most, sections->len);
     }
@@ -122,8 +121,7 @@ static void add_plan(const Draft *draft)
     column->is_text = !common;
     g_ptr_array_add(draft->table->columns, column);
 
-    for (guint i = 0; i < draft->view.rows->len; i++) {
-        const SummaryRow *row = summary_row(&draft->view, i);
+    FOR_ITEMS (const SummaryRow, row, draft->view.rows) {
         if (!row->section) {
             column_add_empty_cell(column, WORK_NO_RATIO);
             continue;
@@ -132,8 +130,8 @@ static void add_plan(const Draft *draft)
         double planned = work_planned(samples, row->id, row->section);
         const char *item = account_item(samples, row->id, row->section);
         g_autofree char *count = value_text(planned, COUNTS);
-        g_autofree char *text = g_strdup_printf("%s %s%s", count, item, planned == 1 ? "" : "s");
-        column_add_cell(column, common ? count : text);
+        column_take_cell(column,
+                         common ? g_strdup(count) : g_strdup_printf("%s %s%s", count, item, planned == 1 ? "" : "s"));
     }
 }
 
@@ -142,8 +140,7 @@ static void add_own_time(const Draft *draft, const char *metric, const char *wor
 {
     g_autoptr(SummaryColumn) column = column_of_metric(&draft->view, metric, 0);
     bool has_value = false;
-    for (guint i = 0; i < column->cells->len; i++) {
-        const SummaryCell *cell = summary_cell(column, i);
+    FOR_ITEMS (const SummaryCell, cell, column->cells) {
         has_value |= !cell->is_empty;
         if (cell->is_empty)
             *cell->value = '\0';
@@ -161,14 +158,12 @@ static void add_active_time(const Draft *draft)
     g_autoptr(SummaryColumn) column = column_with_heading("duration of the work (s)");
     bool has_value = false;
 
-    for (guint i = 0; i < draft->view.rows->len; i++) {
-        const SummaryRow *row = summary_row(&draft->view, i);
+    FOR_ITEMS (const SummaryRow, row, draft->view.rows) {
         double time = work_active_time(draft->view.samples, row->id, row->section);
-        g_autofree char *text = value_text(time, seconds);
         if (isnan(time))
             column_add_empty_cell(column, "");
         else
-            column_add_cell(column, text);
+            column_take_cell(column, value_text(time, seconds));
         has_value |= !isnan(time);
     }
 
@@ -237,11 +232,9 @@ static void add_total(const Draft *draft)
     SummaryColumn *column = column_with_heading("total");
     g_ptr_array_add(draft->table->columns, column);
 
-    for (guint i = 0; i < draft->view.rows->len; i++) {
-        const SummaryRow *row = summary_row(&draft->view, i);
+    FOR_ITEMS (const SummaryRow, row, draft->view.rows) {
         double total = count_in(samples, row, ACCOUNT_PLANNED) + count_in(samples, row, ACCOUNT_EXTRA);
-        g_autofree char *text = value_text(total, COUNTS);
-        column_add_cell(column, text);
+        column_take_cell(column, value_text(total, COUNTS));
     }
 }
 
@@ -276,8 +269,7 @@ static bool consumers_compete(const Summary *summary)
 static bool receives_for_others(const Summary *consumers)
 {
     const double rounding = 1e-6;
-    for (guint i = 0; i < consumers->rows->len; i++) {
-        const SummaryRow *row = summary_row(consumers, i);
+    FOR_ITEMS (const SummaryRow, row, consumers->rows) {
         double distinct = count_in(consumers->samples, row, "consumer_taken") -
                           count_in(consumers->samples, row, "consumer_duplicates");
         if (row->section && distinct > count_in(consumers->samples, row, ACCOUNT_ADDRESSED) + rounding)
@@ -338,11 +330,9 @@ GPtrArray *messaging_leftovers(const Samples *samples)
 
 static bool counts_are_equal(const Summary *summary, const char *first, const char *second)
 {
-    for (guint i = 0; i < summary->rows->len; i++) {
-        const SummaryRow *row = summary_row(summary, i);
+    FOR_ITEMS (const SummaryRow, row, summary->rows)
         if (count_in(summary->samples, row, first) != count_in(summary->samples, row, second))
             return false;
-    }
     return true;
 }
 
@@ -362,8 +352,7 @@ static const char *note_on_drops(const Summary *summary)
     const Samples *samples = summary->samples;
     g_autoptr(GPtrArray) drops = account_drops(samples);
     const char *note = NULL;
-    for (guint i = 0; i < summary->rows->len; i++) {
-        const SummaryRow *row = summary_row(summary, i);
+    FOR_ITEMS (const SummaryRow, row, summary->rows) {
         double dropped = 0;
         for (guint d = 0; d < drops->len; d++)
             dropped += count_in(samples, row, drops->pdata[d]);
@@ -399,13 +388,11 @@ void messaging_add_leftovers(Summary *summary, GHashTable *shown)
     if (note)
         notices_add(draft.table->footnotes, NOTICE_FOOTNOTE, "%s", note);
 
-    const char *surplus = NULL;
-    for (guint i = 0; !surplus && i < summary->rows->len; i++) {
-        const SummaryRow *row = summary_row(summary, i);
-        surplus = messaging_surplus_drops(summary->samples, row->id);
+    FOR_ITEMS (const SummaryRow, row, summary->rows) {
+        const char *surplus = messaging_surplus_drops(summary->samples, row->id);
+        if (surplus)
+            notices_add_footnote(draft.table->footnotes, "", surplus);
     }
-    if (surplus)
-        notices_add(draft.table->footnotes, NOTICE_FOOTNOTE, "%s", surplus);
     draft_end(&draft, summary);
 }
 
@@ -415,10 +402,10 @@ void messaging_add_leftovers(Summary *summary, GHashTable *shown)
 static GPtrArray *common_senders(const Samples *samples)
 {
     GPtrArray *first = account_senders(samples, (RowId){ 0, 0 });
-    for (guint i = 1; first->len && i < row_count(samples); i++) {
-        g_autoptr(GPtrArray) other =
-            account_senders(samples, (RowId){ i / samples->points->len, i % samples->points->len });
-        if (other->len != first->len || memcmp(other->pdata, first->pdata, first->len * sizeof(gpointer)) != 0)
+    FOR_ROWS (row, samples) {
+        g_autoptr(GPtrArray) other = account_senders(samples, row);
+        if (other->len != first->len ||
+            (first->len && memcmp(other->pdata, first->pdata, first->len * sizeof(gpointer)) != 0))
             g_ptr_array_set_size(first, 0);
     }
     return first;

@@ -32,9 +32,9 @@ static bool occurs_by_default(const Samples *samples, const char *metric, const 
     return false;
 }
 
-static ResultNotice *add_note(GPtrArray *footnotes, const char *text)
+static void add_note(GPtrArray *footnotes, const char *text)
 {
-    return notices_add(footnotes, NOTICE_FOOTNOTE, "%s", text);
+    notices_add(footnotes, NOTICE_FOOTNOTE, "%s", text);
 }
 
 /* ---- completed work ---- */
@@ -92,14 +92,13 @@ static void explain_holdup(const Samples *samples, GPtrArray *footnotes)
 static void explain_loop(const Samples *samples, GPtrArray *footnotes)
 {
     if (work_predates_plan(samples) && ini_has_kind(settings_shared(samples, NULL), "failure")) {
-        ResultNotice *note =
-            add_note(footnotes, "These earlier runs left out the calls that a blocked caller never made.");
-        note->advice = g_strdup("To count them, run the scenario with --update.");
+        notices_advise(footnotes, "These earlier runs left out the calls that a blocked caller never made.",
+                       "To count them, run the scenario with --update.");
     } else if (account_occurs(samples, "producer_planned") && work_plans_differ(samples, *work_metrics(samples))) {
-        ResultNotice *note = add_note(footnotes, "A caller that waits for each reply can plan fewer calls than a "
-                                                 "producer plans messages.");
         g_autofree char *places = advised_keys_text(samples, ADVISED_OPEN_LOOP, NULL);
-        note->advice = g_strconcat("For the same load, set loop = open in [rpc-client].", places, NULL);
+        notices_advise(footnotes,
+                       "A caller that waits for each reply can plan fewer calls than a producer plans messages.",
+                       "For the same load, set loop = open in [rpc-client].%s", places);
     }
 }
 
@@ -113,15 +112,12 @@ void messaging_explain_reading(const Samples *samples, GPtrArray *footnotes)
     if (occurs_by_default(samples, "rpc_calls", "rpc-client", "loop", "closed"))
         explain_loop(samples, footnotes);
 
-    if (results_lack(samples, SINCE_WORK_DRAIN) && account_occurs(samples, ACCOUNT_UNFINISHED)) {
-        ResultNotice *note =
-            add_note(footnotes, "These earlier runs cut off the work that was in progress at their end.");
-        note->advice = g_strdup("'run --update' lets it finish.");
-    }
-    if (samples_find(samples->metrics, ACCOUNT_PLANNED) < 0) {
-        ResultNotice *note = add_note(footnotes, "These runs are from a release that recorded no final states.");
-        note->advice = g_strdup("The option --all lists their counts.");
-    }
+    if (results_lack(samples, SINCE_WORK_DRAIN) && account_occurs(samples, ACCOUNT_UNFINISHED))
+        notices_advise(footnotes, "These earlier runs cut off the work that was in progress at their end.",
+                       "'run --update' lets it finish.");
+    if (samples_find(samples->metrics, ACCOUNT_PLANNED) < 0)
+        notices_advise(footnotes, "These runs are from a release that recorded no final states.",
+                       "The option --all lists their counts.");
 }
 
 void messaging_explain_headline(const Samples *samples, GPtrArray *footnotes)

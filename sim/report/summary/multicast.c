@@ -2,6 +2,8 @@
 /* The tables on publications: delivery ratio, latency and cost. */
 #include <string.h>
 
+#include "core/each.h"
+#include "core/intern.h"
 #include "core/metric_text.h"
 #include "report/judge/interruption.h"
 #include "report/judge/survivor_bias.h"
@@ -20,9 +22,8 @@
 static const char *in_window(const Samples *samples, const char *before, const char *after)
 {
     bool has_window = headline_has_window(samples);
-    g_autofree char *text =
-        g_strconcat(before, has_window ? ", " : "", has_window ? headline_window_words(samples) : "", after, NULL);
-    return g_intern_string(text);
+    return intern_taken(
+        g_strconcat(before, has_window ? ", " : "", has_window ? headline_window_words(samples) : "", after, NULL));
 }
 
 /* A row without an event has no end.  The words for that would widen the column of a paper. */
@@ -205,12 +206,10 @@ static guint add_part_columns(TableBuilder *builder, const char *metric, const c
     const Samples *samples = builder->samples;
     g_autofree char *prefix = g_strdup_printf("%s[%s.", metric, kind);
     g_autoptr(GPtrArray) suffixes = g_ptr_array_new();
-    for (guint m = 0; m < samples->metrics->len; m++) {
-        const char *name = samples_metric(samples, m);
+    FOR_POINTERS (const char, name, samples->metrics)
         if (g_str_has_prefix(name, prefix) && !settings_hide_tier(samples, name) &&
             samples_has_value(builder->samples, name))
             g_ptr_array_add(suffixes, (gpointer)(name + strlen(metric)));
-    }
 
     guint count = suffixes->len;
     g_ptr_array_sort_with_data(suffixes, by_scenario_order, samples->metrics);

@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Selects the rows of the tables. */
+#include "core/compare.h"
+#include "core/each.h"
 #include "report/stored/sweep_mean.h"
 #include "report/stored/sweep_scope.h"
 #include "report/summary/summary_private.h"
@@ -9,8 +11,7 @@
 static bool is_on_grid(const Samples *samples, guint point, guint kept)
 {
     bool zip_is_thinned = false;
-    for (guint k = 0; k < samples->keys->len; k++) {
-        const SweepKey *key = sweep_key(samples, k);
+    FOR_POINTERS (const SweepKey, key, samples->keys) {
         if (key->count <= kept || (key->zipped && zip_is_thinned) || key == sweep_cases(samples))
             continue;
 
@@ -36,15 +37,10 @@ static int by_concerning_keys(gconstpointer a, gconstpointer b, gpointer data)
 {
     const Samples *samples = data;
     const SummaryRow *x = a, *y = b;
-    if (sweep_case(samples, x->id.point) != sweep_case(samples, y->id.point))
-        return sweep_case(samples, x->id.point) < sweep_case(samples, y->id.point) ? -1 : 1;
-
-    for (guint k = 0; k < samples->keys->len; k++) {
-        int order = sweep_concerns_row(samples, y->id, k) - sweep_concerns_row(samples, x->id, k);
-        if (order)
-            return order;
-    }
-    return 0;
+    int order = COMPARE(sweep_case(samples, x->id.point), sweep_case(samples, y->id.point));
+    for (guint k = 0; !order && k < samples->keys->len; k++)
+        order = sweep_concerns_row(samples, y->id, k) - sweep_concerns_row(samples, x->id, k);
+    return order;
 }
 
 GArray *summary_select_rows(const Samples *samples, guint limit)
@@ -63,10 +59,8 @@ GArray *summary_select_rows(const Samples *samples, guint limit)
     if (summary_distinct_rows(samples) < row_count(samples))
         g_array_sort_with_data(rows, by_concerning_keys, (gpointer)samples);
 
-    for (guint i = 0; i < rows->len; i++) {
-        SummaryRow *row = &g_array_index(rows, SummaryRow, i);
+    FOR_ITEMS (SummaryRow, row, rows)
         row->marks = marks_of_row(samples, row->id);
-    }
     return rows;
 }
 
@@ -74,7 +68,5 @@ const char *summary_key_text(const Summary *summary, guint row, guint key)
 {
     const SummaryRow *of = summary_row(summary, row);
     bool is_ignored = summary->merges_rows && !sweep_concerns_row(summary->samples, of->id, key);
-    if (is_ignored)
-        return SWEEP_ANY_VALUE;
-    return sweep_cell_text(summary->samples, of->id.point, key);
+    return is_ignored ? SWEEP_ANY_VALUE : sweep_cell_text(summary->samples, of->id.point, key);
 }
