@@ -65,8 +65,7 @@ static char *scope_text(const Plan *plan, const Expect *goal)
 
 void plan_fields_goals(Document *document, const Plan *plan)
 {
-    for (guint i = 0; i < plan->expects->len; i++) {
-        const Expect *goal = plan->expects->pdata[i];
+    FOR_POINTERS (const Expect, goal, plan->expects) {
         g_autofree char *condition = tuning_goal_text(goal);
         g_autofree char *scope = scope_text(plan, goal);
         g_autofree char *text = g_strconcat(condition, scope, NULL);

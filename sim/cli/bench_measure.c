@@ -90,10 +90,8 @@ static bool edges_save(const Scenario *scenario, uint64_t seed, const char *path
 static uint64_t links_of(const RunResult *result)
 {
     double links = 0;
-    for (guint i = 0; i < result->histograms->len; i++) {
-        const HistogramRow *row = &g_array_index(result->histograms, HistogramRow, i);
+    FOR_ITEMS (const HistogramRow, row, result->histograms)
         if (strcmp(row->name, "degree") == 0) links += (double)row->low * (double)row->count;
-    }
     return (uint64_t)links;
 }
 

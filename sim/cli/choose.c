@@ -9,19 +9,14 @@
 
 #define LONG_SEARCH_S 30.0 /* a longer search is announced with its estimate */
 
-static char *metric, *directory;
-static gboolean fresh, update;
+static char *metric;
 
-static const GOptionEntry options[] = {
-    { "minimize", 0, 0, G_OPTION_ARG_STRING, &metric, "cost to minimize (default: " CHOICE_COST ")", "METRIC" },
-    { "output", 'o', 0, G_OPTION_ARG_FILENAME, &directory,
-      "directory for the results (default: results/<scenario>-choose)", "DIR" },
-    { "fresh", 0, 0, G_OPTION_ARG_NONE, &fresh, "first delete the results of this scenario file", NULL },
-    UPDATE_OPTION(update),
-    SEARCH_STRICT_OPTION,
-    QUESTION_OPTIONS,
-    { 0 }
-};
+static const GOptionEntry options[] = { { "minimize", 0, 0, G_OPTION_ARG_STRING, &metric,
+                                          "cost to minimize (default: " CHOICE_COST ")", "METRIC" },
+                                        STORE_OPTIONS("choose"),
+                                        SEARCH_STRICT_OPTION,
+                                        QUESTION_OPTIONS,
+                                        { 0 } };
 
 static void print_answer(const Choice *choice, const char *place)
 {
@@ -48,7 +43,7 @@ static void announce(const Choice *choice, unsigned workers)
     g_autofree char *time = duration_estimate(seconds);
     g_printerr("note: the search is expected to take %s, and about %.0f MB of memory per worker.  After Ctrl-C, the "
                "same command%s continues.\n",
-               time, (double)effort.bytes / 1e6 + 1, fresh ? " without --fresh" : "");
+               time, (double)effort.bytes / 1e6 + 1, question_options.fresh ? " without --fresh" : "");
 }
 
 /* Searches, unless it is proved that nothing can meet the goal. */
@@ -131,8 +126,7 @@ static bool run(char **arguments, GError **error)
 {
     requested_by_option(&metric);
     Experiment experiment;
-    g_auto(GStrv) overrides = NULL;
-    if (!question_begin(&experiment, &overrides, error))
+    if (!question_begin(&experiment, error))
         return false;
 
     g_autoptr(Question) question = stream_question_read(arguments[0], experiment.overrides, SHORT_IS_STREAM, error);
@@ -141,12 +135,8 @@ static bool run(char **arguments, GError **error)
     print_notes(question->written->notes, NULL);
     print_notes(question->notes, NULL);
 
-    g_autofree char *place =
-        directory ? g_strdup(directory) : g_strconcat("results/", question->written->stem, "-choose", NULL);
     experiment.plan = question->written;
-    experiment.directory = place;
-    experiment.fresh = fresh;
-    experiment.update = update;
+    experiment.directory = question_directory(question->written, "choose");
 
     g_auto(Choice) choice = { 0 };
     if (!answer(&choice, question, &experiment, error))

@@ -173,8 +173,7 @@ static void search_keys(Search *search, const char *section, const char *where, 
 /* True for the usual kind behind a term of the glossary, such as random-regular for "mesh". */
 static bool is_basic_kind(const GPtrArray *glossary, const char *section, const char *kind)
 {
-    for (guint i = 0; i < glossary->len; i++) {
-        const GlossaryEntry *entry = glossary->pdata[i];
+    FOR_POINTERS (const GlossaryEntry, entry, glossary) {
         for (char **word = entry->words; *word; word++) {
             bool is_usual = kind_has_synonym(section, kind, *word) && !kind_difference(section, kind, *word);
             if (is_usual || g_str_equal(kind, *word))
@@ -203,8 +202,7 @@ static GPtrArray *basic_kinds_first(const Category *category)
 static void search_category(Search *search, const Category *category)
 {
     g_autoptr(GPtrArray) kinds = basic_kinds_first(category);
-    for (guint i = 0; i < kinds->len; i++) {
-        const Variant *variant = kinds->pdata[i];
+    FOR_POINTERS (const Variant, variant, kinds) {
         g_autofree char *where = g_strdup_printf("the %s %s", category->section, variant->name);
         bool is_metric = strcmp(category->section, "metric") == 0;
         if (!is_metric && is_wanted(search, variant->name)) print_variant(search, category, variant);
@@ -235,8 +233,7 @@ static const char *metric_source(const MetricName *metric)
 static void search_metrics(Search *search)
 {
     g_autoptr(GPtrArray) declared = metrics_declared(false);
-    for (guint i = 0; i < declared->len; i++) {
-        const MetricName *metric = declared->pdata[i];
+    FOR_POINTERS (const MetricName, metric, declared) {
         if (!is_wanted(search, metric->name)) continue;
         print_metric(search, metric, metric_source(metric));
         g_autofree char *by = metric_protocols(metric->name);
@@ -309,8 +306,7 @@ static void search_commands(Search *search)
 static void search_glossary(Search *search)
 {
     g_autoptr(GPtrArray) entries = glossary_read();
-    for (guint i = 0; i < entries->len; i++) {
-        const GlossaryEntry *entry = entries->pdata[i];
+    FOR_POINTERS (const GlossaryEntry, entry, entries) {
         for (char **word = entry->words; *word; word++)
             g_ptr_array_add(search->names, (gpointer)g_intern_string(*word));
 

@@ -112,10 +112,8 @@ static void put_metrics(GString *out)
 {
     heading(out, "METRICS");
     g_autoptr(GPtrArray) declared = metrics_declared(false);
-    for (guint i = 0; i < declared->len; i++) {
-        const MetricName *metric = declared->pdata[i];
+    FOR_POINTERS (const MetricName, metric, declared)
         item(out, metric->name, metric->help);
-    }
 }
 
 static void put_status(GString *out)

@@ -14,10 +14,8 @@ static void list_metrics(void)
     int width = 0;
     for (guint i = 0; i < declared->len; i++)
         width = MAX(width, (int)strlen(((const MetricName *)declared->pdata[i])->name));
-    for (guint i = 0; i < declared->len; i++) {
-        const MetricName *metric = declared->pdata[i];
+    FOR_POINTERS (const MetricName, metric, declared)
         words_row(width, metric->name, metric->help);
-    }
 }
 
 static void list_category(const Category *category)

@@ -60,8 +60,7 @@ static FigureGroup group_of(const PlotEntry *entry)
 /* Adds a line for each figure of a group, which says what it shows. */
 static void describe_figures(Document *document, const GArray *entries, FigureGroup group)
 {
-    for (guint i = 0; i < entries->len; i++) {
-        const PlotEntry *entry = &g_array_index(entries, PlotEntry, i);
+    FOR_ITEMS (const PlotEntry, entry, entries) {
         if (group_of(entry) != group)
             continue;
 

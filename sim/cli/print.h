@@ -30,6 +30,10 @@ typedef struct {
 #define UPDATE_OPTION(flag) \
     { "update", 0, 0, G_OPTION_ARG_NONE, &(flag), \
       "move the results of another version or scenario file to earlier/", NULL }
+#define FRESH_OPTION(flag) \
+    { \
+        "fresh", 0, 0, G_OPTION_ARG_NONE, &(flag), "first delete the results of this scenario file", NULL \
+    }
 
 /* The options for a scenario, with the variable that gets their value. */
 /* clang-format off */

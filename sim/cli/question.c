@@ -6,6 +6,7 @@
 
 #include "cli/files.h"
 #include "core/fault.h"
+#include "core/intern.h"
 #include "core/suggest.h"
 #include "core/warning.h"
 #include "scenario/place.h"
@@ -13,20 +14,28 @@
 
 QuestionOptions question_options;
 
-bool question_begin(Experiment *experiment, char ***overrides, GError **error)
+bool question_begin(Experiment *experiment, GError **error)
 {
+    static char **overrides; /* they live as long as the command */
     const QuestionOptions *given = &question_options;
     const char *const formats[] = { "table", "json", given->offers_latex ? "latex" : NULL, "tex", NULL };
-    *overrides = overrides_new(NULL, given->sets, given->seed, NULL);
-    *experiment = (Experiment){ .overrides = (const char *const *)*overrides,
+    overrides = overrides_new(NULL, given->sets, given->seed, NULL);
+    *experiment = (Experiment){ .overrides = (const char *const *)overrides,
                                 .progress = isatty(STDERR_FILENO),
-                                .plugins = (const char *const *)plugin_paths };
+                                .plugins = (const char *const *)plugin_paths,
+                                .fresh = given->fresh,
+                                .update = given->update };
 
     if (given->format && !find_named(formats, sizeof *formats, "format", given->format, error)) {
         g_prefix_error(error, "--format: ");
         return false;
     }
     return option_count("-j", given->jobs, 1, 4096, &experiment->workers, error) && plugins_load(error);
+}
+
+const char *question_directory(const Plan *plan, const char *command)
+{
+    return question_options.directory ?: intern_taken(g_strconcat("results/", plan->stem, "-", command, NULL));
 }
 
 /* Removes the warnings about a key of [scenario]. */
@@ -60,6 +69,9 @@ Plan *question_plan_of_files(Experiment *experiment, char *const *paths, const c
 
 Plan *question_plan(Experiment *experiment, const char *path, const char *key, GError **error)
 {
+    if (!question_begin(experiment, error))
+        return NULL;
+
     Plan *plan = question_plan_of_files(experiment, (char *const[]){ (char *)path, NULL }, key, error);
     if (plan)
         replications_replace_auto(plan, REPLICATIONS_DEFAULT);

@@ -30,16 +30,12 @@ enum { OWN_FEW = 3, OWN_MOST = 20 };
 #define LATENCY "latency_p50_ms"
 #define TAIL_LATENCY "latency_p99_ms"
 
-static char *metric, *point, *directory;
-static gboolean fresh, update;
+static char *metric, *point;
 
 static const GOptionEntry options[] = {
     { "metric", 0, 0, G_OPTION_ARG_STRING, &metric, "metric to analyze (default: the main metric)", "NAME" },
     { "point", 0, 0, G_OPTION_ARG_STRING, &point, "sweep point, from 0 (default: one where the variants differ)", "N" },
-    { "output", 'o', 0, G_OPTION_ARG_FILENAME, &directory,
-      "directory for the results (default: results/<scenario>-sensitivity)", "DIR" },
-    { "fresh", 0, 0, G_OPTION_ARG_NONE, &fresh, "first delete the results of this scenario file", NULL },
-    UPDATE_OPTION(update),
+    STORE_OPTIONS("sensitivity"),
     QUESTION_OPTIONS,
     { 0 }
 };
@@ -231,9 +227,6 @@ static bool run(char **arguments, GError **error)
 {
     requested_by_option(&metric);
     Experiment experiment;
-    g_auto(GStrv) overrides = NULL;
-    if (!question_begin(&experiment, &overrides, error))
-        return false;
 
     g_autoptr(Plan) plan = question_plan(&experiment, arguments[0], NULL, error);
     g_auto(Sensitivity) sensitivity = { .plan = plan, .latency_metric = metric ? NULL : TAIL_LATENCY };
@@ -241,12 +234,9 @@ static bool run(char **arguments, GError **error)
         !option_count("--point", point, 0, plan->point_count - 1, &sensitivity.point, error))
         return false;
 
-    g_autofree char *place =
-        directory ? g_strdup(directory) : g_strconcat("results/", plan->stem, "-sensitivity", NULL);
+    const char *place = question_directory(plan, "sensitivity");
     g_autofree uint32_t *wanted = own_runs(plan, sensitivity.point);
     experiment.directory = place;
-    experiment.fresh = fresh;
-    experiment.update = update;
     experiment.wanted = wanted;
     if (!prepare(&experiment, &sensitivity, error) || !sensitivity_search(&experiment, &sensitivity, error))
         return false;

@@ -10,20 +10,15 @@
 #include "analysis/tune/tuning.h"
 #include "scenario/own/requested.h"
 
-static char *metric, *directory;
-static gboolean fresh, update;
+static char *metric;
 
-static const GOptionEntry options[] = {
-    { "minimize", 0, 0, G_OPTION_ARG_STRING, &metric,
-      "cost to minimize: a metric, or a key of [sweep] (default: messages)", "COST" },
-    { "output", 'o', 0, G_OPTION_ARG_FILENAME, &directory,
-      "directory for the results (default: results/<scenario>-tune)", "DIR" },
-    { "fresh", 0, 0, G_OPTION_ARG_NONE, &fresh, "first delete the results of this scenario file", NULL },
-    UPDATE_OPTION(update),
-    SEARCH_STRICT_OPTION,
-    QUESTION_OPTIONS_WITH_FORMATS("table (default), json or latex (tex)"),
-    { 0 }
-};
+static const GOptionEntry options[] = { { "minimize", 0, 0, G_OPTION_ARG_STRING, &metric,
+                                          "cost to minimize: a metric, or a key of [sweep] (default: messages)",
+                                          "COST" },
+                                        STORE_OPTIONS("tune"),
+                                        SEARCH_STRICT_OPTION,
+                                        QUESTION_OPTIONS_WITH_FORMATS("table (default), json or latex (tex)"),
+                                        { 0 } };
 
 static GPtrArray *notices_of(const Tuning *tuning)
 {
@@ -72,18 +67,13 @@ static bool run(char **arguments, GError **error)
     question_options.offers_latex = true;
     bool is_latex = print_style(&(PrintOrder){ .format = question_options.format }) == TABLE_LATEX;
     Experiment experiment;
-    g_auto(GStrv) overrides = NULL;
-    if (!question_begin(&experiment, &overrides, error))
-        return false;
 
     g_autoptr(Plan) plan = question_plan(&experiment, arguments[0], "replications-max", error);
     if (!plan)
         return false;
 
-    g_autofree char *place = directory ? g_strdup(directory) : g_strconcat("results/", plan->stem, "-tune", NULL);
+    const char *place = question_directory(plan, "tune");
     experiment.directory = place;
-    experiment.fresh = fresh;
-    experiment.update = update;
     g_auto(Tuning) tuning = { 0 };
     if (!tuning_search(&experiment, plan, metric ? metric : "messages", &tuning, error))
         return false;

@@ -31,7 +31,7 @@ static const GOptionEntry options[] = {
     { "output", 'o', 0, G_OPTION_ARG_FILENAME, &directory,
       "directory for the results (default: results/<scenario>-verify)", "DIR" },
     PRINT_OPTIONS(order),
-    { "fresh", 0, 0, G_OPTION_ARG_NONE, &fresh, "first delete the results of this scenario file", NULL },
+    FRESH_OPTION(fresh),
     UPDATE_OPTION(update),
     { "listen", 0, 0, G_OPTION_ARG_STRING, &address,
       "run the nodes on other machines, where `banyan agent` connects to this address", "ADDRESS:PORT[/KEY]" },
@@ -63,10 +63,8 @@ static char *with_measured_variants(const char *bytes, gsize length, const char 
         any = true;
         own |= section_entry(section, "scenario.run-on") != NULL;
         g_string_append_printf(added, "[variant %s" MEASURED "]\nscenario.run-on = sockets\n", section->name);
-        for (guint e = 0; e < section->entries->len; e++) {
-            const Entry *entry = &g_array_index(section->entries, Entry, e);
+        FOR_ITEMS (const Entry, entry, section->entries)
             g_string_append_printf(added, "%s = %s\n", entry->key, entry->value);
-        }
     }
     if (!any) g_string_assign(added, "\n[variant simulated]\n[variant measured]\nscenario.run-on = sockets\n");
     faults_free(faults);                        /* ignore errors here: plan_parse() reports them */

@@ -25,8 +25,7 @@ bool warnings_of_plan(const Plan *plan, GError **error)
 void warnings_print(const GPtrArray *notices)
 {
     (void)fflush(stdout);
-    for (guint i = 0; i < notices->len; i++) {
-        const ResultNotice *notice = notices->pdata[i];
+    FOR_POINTERS (const ResultNotice, notice, notices) {
         if (notice->is_for_new_runs && warnings_runs_are_old)
             continue;
 

@@ -60,8 +60,7 @@ static void screen_print(const MessagingQuestion *question, const Shortfall *sho
 /* The trials are compared with the stored runs, so this version must be able to repeat these. */
 static bool confirm(const Shortfall *shortfall, Trials *trials, GError **error)
 {
-    for (guint i = 0; i < shortfall->rows->len; i++) {
-        const ShortfallRow *row = &g_array_index(shortfall->rows, ShortfallRow, i);
+    FOR_ITEMS (const ShortfallRow, row, shortfall->rows) {
         if (!row->replications->len)
             continue;
 

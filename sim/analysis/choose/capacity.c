@@ -63,11 +63,9 @@ CutBounds capacity_bounds(const Preview *preview, const bool *selected, double s
     set_rates(links, preview);
 
     const GArray *publications = preview_publications(preview);
-    for (guint i = 0; i < publications->len; i++) {
-        const PreviewedPublication *publication = &g_array_index(publications, PreviewedPublication, i);
+    FOR_ITEMS (const PreviewedPublication, publication, publications)
         if (!selected || selected[publication->workload])
             add_publication(links, preview, publication);
-    }
 
     CutBounds bounds = { { 0 }, { 0 } };
     for (size_t kind = 0; kind < CUT_KINDS; kind++) {

@@ -77,8 +77,7 @@ static Ini *own_keys(const Contender *contender, const Ini *setting)
 {
     Ini *keys = ini_new();
     g_autoptr(GArray) lines = sections_lines(setting);
-    for (guint i = 0; i < lines->len; i++) {
-        const Edit *line = &g_array_index(lines, Edit, i);
+    FOR_ITEMS (const Edit, line, lines) {
         const Entry *common = ini_entry(contender->question->common, line->section, line->name, line->key);
         bool of_runs = settings_change_runs(line->section, line->key);
         bool of_search = strcmp(line->section, "record") == 0 && strcmp(line->key, "nodes") == 0;
@@ -149,9 +148,9 @@ Setup *contender_setup(Contender *contender, const Picks *picks)
 
     Setup *made = setup_new(contender, picks);
     setup = g_hash_table_lookup(contender->by_text, made->text);
-    if (setup)
+    if (setup) {
         setup_free(made);
-    else {
+    } else {
         setup = made;
         g_hash_table_insert(contender->by_text, setup->text, setup);
     }

@@ -33,10 +33,8 @@ bool evidence_read(const Contender *contender, const Setup *setup, const GPtrArr
 static Verdict judge_load(const Contender *contender, const Setup *setup, const GPtrArray *runs, const Expect *goal)
 {
     g_autoptr(GPtrArray) longer = g_ptr_array_new();
-    for (guint i = 0; i < runs->len; i++) {
-        const MeasuredRun *run = runs->pdata[i];
+    FOR_POINTERS (const MeasuredRun, run, runs)
         g_ptr_array_add(longer, (gpointer)(run->load ? run->load : run));
-    }
 
     g_autoptr(Samples) samples = NULL;
     if (!evidence_read(contender, setup, longer, &samples, NULL) || !samples)
@@ -66,8 +64,7 @@ static Evidence evidence_new(const Contender *contender, const Setup *setup, con
 
     Evidence evidence = { .shortfall = of_load };
     const GPtrArray *goals = contender->question->base->expects;
-    for (guint i = 0; i < goals->len; i++) {
-        const Expect *goal = goals->pdata[i];
+    FOR_POINTERS (const Expect, goal, goals) {
         Verdict verdict = goal_judge(goal, samples, (RowId){ 0, 0 });
         if (!verdict.deciding.judged.count && metric_is_of_load(goal->metric))
             verdict = judge_load(contender, setup, runs, goal);

@@ -22,7 +22,6 @@ typedef struct {
     bool warmup_added;   /* `common` has a warm-up that the file and `base` do not have */
     Plan *base;          /* `common` with stand-ins; its [expect] sections are the goals */
     const Expect *reach; /* the first goal that is about the delivery ratio */
-    bool reach_added;    /* the file has no such goal */
 
     /* The transport that each setting states, because its default would favour some overlays. */
     bool states_over;

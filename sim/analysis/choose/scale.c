@@ -40,11 +40,9 @@ static double time_allowed(const Question *question, const Preview *preview)
     SimTime deadline = question->base->scenarios[0]->settings.deadline;
     SimTime drain = preview_end(preview) - g_array_index(publications, PreviewedPublication, publications->len - 1).at;
     double allowed = (double)(deadline >= 0 ? deadline : drain) / SIM_S;
-    for (guint i = 0; i < question->base->expects->len; i++) {
-        const Expect *goal = question->base->expects->pdata[i];
+    FOR_POINTERS (const Expect, goal, question->base->expects)
         if (scale_limits_time(goal))
             allowed = fmin(allowed, goal_most(goal) / 1e3);
-    }
     return fmax(allowed, 1e-6);
 }
 
@@ -53,8 +51,7 @@ static bool streams_dominate(const Question *question, const Preview *preview)
 {
     const GArray *publications = preview_publications(preview);
     double of_streams = 0, of_batches = 0;
-    for (guint i = 0; i < publications->len; i++) {
-        const PreviewedPublication *one = &g_array_index(publications, PreviewedPublication, i);
+    FOR_ITEMS (const PreviewedPublication, one, publications) {
         if (question->is_stream[one->workload])
             of_streams += (double)one->bytes + 1; /* empty publications load processors */
         else
@@ -76,8 +73,7 @@ static void measure_workloads(QuestionScale *scale, const Preview *preview, guin
     double total = 0;
     scale->workloads = g_new0(WorkloadSize, count);
 
-    for (guint i = 0; i < publications->len; i++) {
-        const PreviewedPublication *one = &g_array_index(publications, PreviewedPublication, i);
+    FOR_ITEMS (const PreviewedPublication, one, publications) {
         scale->workloads[one->workload].bytes += (double)one->bytes;
         scale->workloads[one->workload].needed = one->needed;
         counts[one->workload]++;

@@ -119,8 +119,8 @@ GArray *sections_lines(const Ini *sections)
 void sections_write_keys(GString *out, const Ini *sections, Relocation *relocation)
 {
     g_autoptr(GArray) lines = sections_lines(sections);
-    for (guint i = 0; i < lines->len; i++) {
-        g_autofree char *path = advice_path(&g_array_index(lines, Edit, i));
-        write_line(out, path, g_array_index(lines, Edit, i).value, relocation);
+    FOR_ITEMS (const Edit, line, lines) {
+        g_autofree char *path = advice_path(line);
+        write_line(out, path, line->value, relocation);
     }
 }

@@ -79,8 +79,7 @@ static PublishSchedule observed_schedule(const Preview *preview, guint workload)
 {
     const GArray *list = preview_publications(preview);
     PublishSchedule schedule = { 0 };
-    for (guint i = 0; i < list->len; i++) {
-        const PreviewedPublication *one = &g_array_index(list, PreviewedPublication, i);
+    FOR_ITEMS (const PreviewedPublication, one, list) {
         if (one->workload != workload)
             continue;
         if (!schedule.publications)

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "analysis/choose/choice.h"
+#include "core/intern.h"
 #include "report/stored/final_losses.h"
 #include "report/goal/condition.h"
 #include "report/stored/headline.h"
@@ -113,8 +114,8 @@ static void column_add(GPtrArray *columns, const Choice *choice, const char *met
     bool measured = false;
     for (const Standing *one = choice->standings; one < standings_end(choice); one++)
         measured |= !isnan(standing_mean(one, metric));
-    if (measured && !g_ptr_array_find_with_equal_func(columns, metric, g_str_equal, NULL))
-        g_ptr_array_add(columns, (gpointer)metric);
+    if (measured)
+        intern_add_once(columns, metric);
 }
 
 static const char *const utilizations[] = { CHOICE_UPLOAD, CHOICE_SITE_UPLOAD, CHOICE_SITE_DOWNLOAD, NULL };
@@ -166,9 +167,8 @@ static const char *verdict_text(const Standing *standing)
     return standing->contender->family ? "none found" : "misses";
 }
 
-static double goal_value(const Choice *choice, const Standing *standing, guint index)
+static double goal_value(const Standing *standing, const Expect *goal)
 {
-    const Expect *goal = choice->question->base->expects->pdata[index];
     if (!standing->samples || metric_is_of_load(goal->metric))
         return standing_mean(standing, goal->metric);
 
@@ -179,14 +179,12 @@ static double goal_value(const Choice *choice, const Standing *standing, guint i
 /* The column of a goal shows the value that was judged. */
 static double cell_value(const Choice *choice, const Standing *standing, const char *metric)
 {
-    const GPtrArray *goals = choice->question->base->expects;
-    for (guint i = 0; i < goals->len; i++) {
-        const Expect *goal = goals->pdata[i];
+    FOR_POINTERS (const Expect, goal, choice->question->base->expects) {
         bool is_special =
             goal->pooled || measure_is_pooled(metric) || expectation_limits_maximum(goal) ||
             (standing->samples && expectation_in_row(goal, standing->samples, (RowId){ 0, 0 }).is_of_window);
         if (is_special && strcmp(goal->metric, metric) == 0)
-            return goal_value(choice, standing, i);
+            return goal_value(standing, goal);
     }
     return standing_cell(standing, metric).estimate.value;
 }
@@ -249,8 +247,7 @@ static void add_table(Document *document, const Choice *choice)
 
     table_begin_totals(table);
     table_row(table, "physical limit", "", NULL);
-    for (guint c = 0; c < columns->len; c++) {
-        const char *metric = columns->pdata[c];
+    FOR_POINTERS (const char, metric, columns) {
         double limit = choice_limit(choice, metric);
         table_take(table, isnan(limit) ? g_strdup("unknown") : value_text(limit, scale_of(choice, metric)));
     }
@@ -396,7 +393,6 @@ static const char *const means[] = { "delivery_ratio", CHOICE_LATENCY, CHOICE_UP
 static void add_standing(JsonBuilder *json, const Choice *choice, const Standing *standing)
 {
     static const char *const verdicts[] = { "meets", "misses", "overloaded" };
-    const GPtrArray *goals = choice->question->base->expects;
     json_add(json, "{ family: %s, verdict: %s", standing->contender->name,
              standing->is_too_close ? "close" : verdicts[standing->verdict]);
     add_keys(json, standing->setup ? standing->setup->lines : NULL);
@@ -405,10 +401,8 @@ static void add_standing(JsonBuilder *json, const Choice *choice, const Standing
         json_add(json, "%k %f", means[i], standing_mean(standing, means[i]));
 
     json_add(json, "goals: {");
-    for (guint i = 0; i < goals->len; i++) {
-        const Expect *goal = goals->pdata[i];
-        json_add(json, "%k %f", goal->name, goal_value(choice, standing, i));
-    }
+    FOR_POINTERS (const Expect, goal, choice->question->base->expects)
+        json_add(json, "%k %f", goal->name, goal_value(standing, goal));
 
     json_add(json, "}, further_runs: %d, too_few_runs: %b", standing->further_runs->len,
              evidence_lacks_runs(standing->proof));

@@ -440,11 +440,9 @@ static Shift *effect_shift(const Effect *effect, uint32_t variant)
 /* All seeds are used if a test has needed them, or if the mean of a few is uncertain by half a step. */
 static uint32_t seeds_of(const Sensitivity *sensitivity, Runs *runs, uint32_t variant)
 {
-    for (guint i = 0; i < sensitivity->found->len; i++) {
-        const Effect *effect = &g_array_index(sensitivity->found, Effect, i);
+    FOR_ITEMS (const Effect, effect, sensitivity->found)
         if (effect->seeds == NEW_SEEDS_MOST && effect_shift(effect, variant))
             return NEW_SEEDS_MOST;
-    }
 
     const ChangedRuns *old = runs_ask(runs, NULL, variant, NEW_SEEDS_FEW);
     bool share = measure_is_share(sensitivity->metrics[0]);
@@ -461,8 +459,7 @@ bool effect_measure(Sensitivity *sensitivity, Runs *runs)
             sensitivity->present[v] = mean_of(old->confirmed[0], seeds, NULL);
         done &= old != NULL;
 
-        for (guint i = 0; i < sensitivity->found->len; i++) {
-            const Effect *effect = &g_array_index(sensitivity->found, Effect, i);
+        FOR_ITEMS (const Effect, effect, sensitivity->found) {
             Shift *shift = effect_shift(effect, v);
             const ChangedRuns *new = shift ? runs_ask(runs, effect->variation, v, seeds) : NULL;
             if (old && new)

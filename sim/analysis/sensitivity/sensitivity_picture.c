@@ -118,10 +118,8 @@ static double x_of(const Chart *chart, const PlotAxis *axis, double at)
 static void draw_axis(Chart *chart, const PlotAxis *axis, const GArray *ticks)
 {
     CanvasFont font = { .size = SIZE, .colour = SOFT, .anchor = CANVAS_CENTER };
-    for (guint i = 0; i < ticks->len; i++) {
-        const AxisTick *tick = &g_array_index(ticks, AxisTick, i);
+    FOR_ITEMS (const AxisTick, tick, ticks)
         write_text(chart, x_of(chart, axis, tick->at), &font, chart->width, tick->text);
-    }
     chart->y += LINE;
 
     font.colour = INK;

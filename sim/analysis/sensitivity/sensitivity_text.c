@@ -161,8 +161,7 @@ static char *order_text(const Sensitivity *sensitivity, const Effect *effect)
     GString *text = g_string_new("");
     guint pairs = 0;
     for (OrderChange order = ORDER_REVERSED; order < ORDER_KEPT; order++) {
-        for (guint i = 0; i < effect->gaps->len; i++) {
-            const Gap *gap = &g_array_index(effect->gaps, Gap, i);
+        FOR_ITEMS (const Gap, gap, effect->gaps) {
             if (gap->order != order || pairs++ >= MAX_PAIRS_NAMED)
                 continue;
 
@@ -181,8 +180,7 @@ static void add_order(Document *document, const Sensitivity *sensitivity)
     g_autoptr(Table) table = table_new("");
     table_column(table, 'l', "change", "");
     table_add_column(table, (TableColumn){ .align = 'l', .is_prose = true }, "consequence");
-    for (guint i = 0; i < sensitivity->found->len; i++) {
-        const Effect *effect = effect_at(sensitivity, i);
+    FOR_ITEMS (const Effect, effect, sensitivity->found) {
         if (effect->order != ORDER_KEPT) {
             table_take(table, setting_text(effect));
             table_take(table, order_text(sensitivity, effect));
@@ -223,8 +221,7 @@ static void explain_rows(Document *document, const Sensitivity *sensitivity)
 {
     g_autoptr(GPtrArray) unwritten = g_ptr_array_new();
     for (const Sensitivity *answer = sensitivity; answer; answer = answer->latency) {
-        for (guint i = 0; i < answer->found->len; i++) {
-            const Effect *effect = effect_at(answer, i);
+        FOR_ITEMS (const Effect, effect, answer->found) {
             const char *key = effect->variation->key;
             if (!effect_varied(effect)->written && !g_ptr_array_find_with_equal_func(unwritten, key, g_str_equal, NULL))
                 g_ptr_array_add(unwritten, (gpointer)key);
@@ -248,8 +245,7 @@ static void explain_rows(Document *document, const Sensitivity *sensitivity)
 static void explain_places(Document *document, const Sensitivity *answer)
 {
     const Plan *plan = answer->plan;
-    for (guint i = 0; i < answer->found->len; i++) {
-        const Effect *effect = effect_at(answer, i);
+    FOR_ITEMS (const Effect, effect, answer->found) {
         const Edit *key = &effect->variation->edit;
         if (!advice_is_overridden(plan->layers, effect->variant, key))
             continue;
@@ -278,11 +274,9 @@ static void explain_omissions(Document *document, const Sensitivity *sensitivity
                       list, sensitivity->tested);
     }
 
-    for (guint i = 0; i < sensitivity->failed->len; i++) {
-        const Variation *failed = sensitivity->failed->pdata[i];
+    FOR_POINTERS (const Variation, failed, sensitivity->failed)
         document_note(document, "", "The change of %s (%s) could not be run: %.*s.", failed->key, failed->how,
                       (int)strcspn(failed->obstacle, ";\n"), failed->obstacle);
-    }
 }
 
 Document *sensitivity_screen(const Sensitivity *sensitivity)
@@ -366,11 +360,9 @@ static void add_effect(JsonBuilder *json, const Sensitivity *sensitivity, const 
     }
 
     json_add(json, "] pairs: [");
-    for (guint i = 0; i < effect->gaps->len; i++) {
-        const Gap *gap = &g_array_index(effect->gaps, Gap, i);
+    FOR_ITEMS (const Gap, gap, effect->gaps)
         json_add(json, "{ lower: %s, higher: %s, order: %s }", plan->variants[gap->lower], plan->variants[gap->higher],
                  order_names[gap->order]);
-    }
     json_add(json, "]}");
 }
 
@@ -384,11 +376,9 @@ static void add_keys(JsonBuilder *json, const char *name, const GPtrArray *keys)
 
 static void add_obstacles(JsonBuilder *json, const GPtrArray *variations)
 {
-    for (guint i = 0; i < variations->len; i++) {
-        const Variation *variation = variations->pdata[i];
+    FOR_POINTERS (const Variation, variation, variations)
         json_add(json, "{ key: %s, change: %s, why: %s }", variation->key, *variation->how ? variation->how : NULL,
                  variation->obstacle);
-    }
 }
 
 static void add_findings(JsonBuilder *json, const Sensitivity *sensitivity)
@@ -419,8 +409,7 @@ static void add_findings(JsonBuilder *json, const Sensitivity *sensitivity)
 static void add_goals(JsonBuilder *json, const Sensitivity *sensitivity)
 {
     json_add(json, "goals: [");
-    for (guint i = 0; i < sensitivity->goals->len; i++) {
-        const Verdict *judgement = &g_array_index(sensitivity->goals, Verdict, i);
+    FOR_ITEMS (const Verdict, judgement, sensitivity->goals) {
         json_add(json, "{ goal: %s, variant: %s, holds: %b", judgement->expect->name,
                  sensitivity->plan->variants[judgement->deciding.row.variant], judgement->deciding.holds);
         json_add(json, "proven: %b }", judgement->deciding.holds && judgement->is_proven);

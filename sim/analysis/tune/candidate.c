@@ -171,8 +171,7 @@ static void judge_cost(const Tuning *tuning, Candidate *setting)
 /* True if a goal allows overloaded or overflowing nodes. */
 static bool accepts_overload(const Plan *plan, const Candidate *setting)
 {
-    for (guint i = 0; i < plan->expects->len; i++) {
-        const Expect *goal = plan->expects->pdata[i];
+    FOR_POINTERS (const Expect, goal, plan->expects) {
         bool counts_nodes = overload_is_shown_by(goal->metric) && !measure_is_share(goal->metric);
         bool only_zero = expectation_holds(goal, 0) && !expectation_holds(goal, 1);
         if (counts_nodes && !only_zero && expectation_applies(goal, plan, setting->variant, setting->point))

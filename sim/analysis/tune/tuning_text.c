@@ -420,8 +420,8 @@ static bool differ_in_failure(const Samples *samples)
 {
     const GPtrArray *sections = settings_shared(samples, NULL)->sections;
     FOR_SECTIONS (section, sections) {
-        for (guint e = 0; g_str_equal(section->kind, "failure") && e < section->entries->len; e++)
-            if (!g_array_index(section->entries, Entry, e).value)
+        FOR_ENTRIES (entry, section)
+            if (g_str_equal(section->kind, "failure") && !entry->value)
                 return true;
     }
     return false;

@@ -32,8 +32,7 @@ static uint64_t open_count(const GapCounts *gaps, GapCause cause)
 static GPtrArray *columns_new(const MissTable *table, GapCounts *total)
 {
     GPtrArray *columns = g_ptr_array_new();
-    for (guint i = 0; i < table->columns->len; i++) {
-        const MissColumn *column = miss_column(table, i);
+    FOR_ITEMS (const MissColumn, column, table->columns) {
         for (GapCause cause = 0; cause < GAP_CAUSES; cause++)
             total->open[cause] += column->overall.gaps.open[cause];
         if (column->overall.gaps.all)
@@ -81,8 +80,7 @@ static void explain_limits(Table *rows, const MissTable *table, const GPtrArray 
 {
     const Plan *plan = table->plan;
     g_autoptr(GPtrArray) limits = g_ptr_array_new_with_free_func(g_free);
-    for (guint i = 0; i < columns->len; i++) {
-        const MissColumn *column = columns->pdata[i];
+    FOR_POINTERS (const MissColumn, column, columns) {
         const Scenario *scenario = plan->scenarios[column->variant * plan->point_count + table->point];
         g_ptr_array_add(limits, limit_of_protocol(scenario, &column->overall.gaps));
     }

@@ -14,6 +14,7 @@
  * for a cause keeps the `settle` and `drain` of the real run, so that both cover the same time. */
 #include "analysis/why/remedies.h"
 #include "analysis/why/why_text.h"
+#include "core/intern.h"
 #include "report/judge/round_times.h"
 #include "scenario/effect/effects.h"
 #include "scenario/effect/timers.h"
@@ -242,9 +243,9 @@ bool remedy_real_timeout(const Scenario *scenario, bool is_required, const Edit 
         !g_str_equal(edit->value, over_connections.value))
         return false;
 
-    g_autofree char *value = format_duration(real);
     *timeout =
-        (RemedyCandidate){ .edit = { "network", NULL, "connection-timeout", g_intern_string(value), false },
+        (RemedyCandidate){ .edit = { "network", NULL, "connection-timeout", intern_taken(format_duration(real)),
+                                     false },
                            .effect = is_shorter ? "a silent connection breaks about as soon as in the real system"
                                                 : "required, because other rows have another default" };
     return true;
@@ -265,11 +266,9 @@ static void add_shorter_waits(GArray *candidates, const Scenario *scenario)
 /* `causes` is an array of LateCause. */
 static void add_blamed(GArray *candidates, const GArray *causes)
 {
-    for (guint i = 0; i < causes->len; i++) {
-        const LateCause *cause = &g_array_index(causes, LateCause, i);
+    FOR_ITEMS (const LateCause, cause, causes)
         if (cause->edit.value)
             candidate_add(candidates, NULL, 0, cause->edit, NULL);
-    }
 }
 
 /* Lifts the capacities of [network] or [protocol].  Stores get only the size that they need, from add_stores(). */

@@ -46,12 +46,10 @@ static char *change_text(const MissTable *table, uint32_t variant, const Remedy 
 static void add_instruction(Document *document, const MissTable *table, const MissColumn *column)
 {
     guint layers = 0;
-    for (guint i = 0; i < column->remedies->helpful->len; i++) {
-        const Remedy *remedy = column->remedies->helpful->pdata[i];
+    FOR_POINTERS (const Remedy, remedy, column->remedies->helpful)
         for (guint k = 0; k < remedy->lines->len; k++)
             layers |= 1U << advice_written_layer(table->plan->layers, column->variant,
                                                  &g_array_index(remedy->lines, Edit, k));
-    }
 
     VariantOrigin origin = layers_origin(table->plan->layers, column->variant);
     g_autofree char *of_file = g_strconcat(origin.file ? " of " : "", origin.file, NULL);
@@ -68,8 +66,7 @@ static void add_instruction(Document *document, const MissTable *table, const Mi
 
 static void add_conflicts(Document *document, const MissTable *table, const MissColumn *column)
 {
-    for (guint i = 0; i < column->remedies->helpful->len; i++) {
-        const Remedy *remedy = column->remedies->helpful->pdata[i];
+    FOR_POINTERS (const Remedy, remedy, column->remedies->helpful) {
         g_autofree char *conflict = advice_conflict(table->plan, column->variant, table->point, remedy->lines);
         g_autofree char *change = change_text(table, column->variant, remedy);
         if (conflict)
@@ -89,8 +86,7 @@ static void add_conflicts(Document *document, const MissTable *table, const Miss
 /* Zipped keys need equal numbers of values, so the line to paste is longer than that of the table. */
 static void add_zipped_lines(Document *document, const MissTable *table, uint32_t variant, const Remedy *remedy)
 {
-    for (guint i = 0; i < remedy->lines->len; i++) {
-        const Edit *edit = &g_array_index(remedy->lines, Edit, i);
+    FOR_ITEMS (const Edit, edit, remedy->lines) {
         const char *replaced = advice_replaced(table->plan, table->point, edit);
         if (!replaced)
             continue;
@@ -107,8 +103,7 @@ static void add_zipped_lines(Document *document, const MissTable *table, uint32_
 static void explain_effects(Table *rows, const Remedies *remedies)
 {
     g_autoptr(GString) text = g_string_new("");
-    for (guint i = 0; i < remedies->helpful->len; i++) {
-        const Remedy *remedy = remedies->helpful->pdata[i];
+    FOR_POINTERS (const Remedy, remedy, remedies->helpful) {
         for (const RemedyCandidate *part = remedy->parts; part < remedy->parts + remedy->part_count; part++)
             if (part->is_swept)
                 g_string_append_printf(text, " The sweep already has %s" NO_BREAK "=" NO_BREAK "%s.", part->edit.key,
@@ -230,8 +225,7 @@ static void add_rejected(Document *document, const MissTable *table, const MissC
 
 void remedies_add(Document *document, const MissTable *table, const WhyQuestion *question)
 {
-    for (guint i = 0; i < table->columns->len; i++) {
-        const MissColumn *column = miss_column(table, i);
+    FOR_ITEMS (const MissColumn, column, table->columns) {
         const Remedies *remedies = column->remedies;
         if (!remedies || (!remedies->helpful->len && !remedies->rejected->len))
             continue;

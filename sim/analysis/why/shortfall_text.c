@@ -190,8 +190,7 @@ static void add_trials(Document *document, const Shortfall *shortfall, const Sho
     Table *table = table_new("");
     table_column(table, 'l', "change in the scenario", "");
     add_sender_columns(table, row, "completed (%)");
-    for (guint t = 0; t < row->trials->len; t++) {
-        const ShortfallTrial *trial = &g_array_index(row->trials, ShortfallTrial, t);
+    FOR_ITEMS (const ShortfallTrial, trial, row->trials) {
         g_autofree char *label = trial_label(trial);
         table_add(table, label);
         for (guint s = 0; s < row->senders->len; s++)
@@ -236,8 +235,7 @@ void shortfall_add(Document *document, const Shortfall *shortfall)
                            "No call or message was planned for any receiver, so there is nothing to explain.");
 
     bool has_shortfall = false;
-    for (guint i = 0; i < shortfall->rows->len; i++) {
-        const ShortfallRow *row = &g_array_index(shortfall->rows, ShortfallRow, i);
+    FOR_ITEMS (const ShortfallRow, row, shortfall->rows) {
         has_shortfall |= row->replications->len > 0;
         if (row->replications->len)
             add_incomplete(document, shortfall, row);
@@ -284,8 +282,7 @@ static void row_json(JsonBuilder *json, const Shortfall *shortfall, const Shortf
              shortfall->plan->points[row->point].json);
 
     json_add(json, "runs: %d, senders: [", row->runs);
-    for (guint s = 0; s < row->senders->len; s++) {
-        const char *sender = row->senders->pdata[s];
+    FOR_POINTERS (const char, sender, row->senders) {
         json_add(json, "{ name: %s, planned: %f, extra: %f, states:", sender,
                  shortfall_count(shortfall, row, ACCOUNT_PLANNED, sender),
                  shortfall_count(shortfall, row, ACCOUNT_EXTRA, sender));

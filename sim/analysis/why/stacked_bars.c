@@ -3,6 +3,7 @@
 
 #include <math.h>
 
+#include "core/each.h"
 #include "core/units.h"
 #include "figure/font.h"
 #include "report/format/value.h"
@@ -140,8 +141,7 @@ static void bar_draw(const Drawing *drawing, const StackedBar *bar, double middl
 double stacked_bars_draw(Canvas *canvas, const StackedBars *chart, double y)
 {
     Drawing drawing = { canvas, chart, .right = BARS_WIDTH - 36, .y = y + 13, .longest = 1e-9 * chart->unit };
-    for (guint i = 0; i < chart->bars->len; i++) {
-        const StackedBar *bar = bar_at(chart, i);
+    FOR_ITEMS (const StackedBar, bar, chart->bars) {
         drawing.left = fmax(drawing.left, fmin(font_width(bar->name, LARGE, false) + 6, BARS_WIDTH / 3));
         drawing.longest = fmax(drawing.longest, AXIS_MARGIN * total_of(chart, bar));
     }

@@ -57,11 +57,9 @@ static void add_low_parameter(JsonBuilder *json, const LowParameter *low)
 static void add_miss_causes(JsonBuilder *json, const GArray *causes)
 {
     json_add(json, "miss_causes: [");
-    for (guint i = 0; i < causes->len; i++) {
-        const LateCause *cause = &g_array_index(causes, LateCause, i);
+    FOR_ITEMS (const LateCause, cause, causes)
         json_add(json, "{ name: %s, changed_to: %s, missed: %t }", cause->name, cause->edit.value,
                  (gint64)cause->missed);
-    }
     json_add(json, "]");
 }
 
@@ -124,8 +122,7 @@ static void add_suspects(JsonBuilder *json, const Why *why)
 static void add_untried(JsonBuilder *json, const Why *why)
 {
     json_add(json, "not_tried: [");
-    for (guint i = 0; i < why->untried->len; i++) {
-        const Untried *untried = &g_array_index(why->untried, Untried, i);
+    FOR_ITEMS (const Untried, untried, why->untried) {
         json_add(json, "{ without: [");
         for (char **name = untried->without; *name; name++)
             json_add(json, "%s", *name);
@@ -210,8 +207,7 @@ char *why_json(const Why *why, const WhyRun *run, const MissTable *table)
     add_causes(json, why);
 
     json_add(json, "culprits: [");
-    for (guint i = 0; i < why->culprits->len; i++) {
-        const Culprit *culprit = &g_array_index(why->culprits, Culprit, i);
+    FOR_ITEMS (const Culprit, culprit, why->culprits) {
         json_add(json, "{");
         if (culprit->site_link.site)
             add_site_link(json, &culprit->site_link);

@@ -119,8 +119,7 @@ static void cause_add(Document *document, const Why *why, const WhyRun *run, con
 
 void why_miss_causes_add(Document *document, const Why *why, const WhyRun *run)
 {
-    for (guint i = 0; i < why->miss_causes->len; i++) {
-        const LateCause *cause = &g_array_index(why->miss_causes, LateCause, i);
+    FOR_ITEMS (const LateCause, cause, why->miss_causes) {
         g_autofree char *title = cause_title(why, cause), *trial = trial_text(run, cause);
         g_autofree char *missing = why_missing_text(cause->missed);
         document_paragraph(document, "One cause of the misses is %s. %s, %s.", title, trial, missing);
@@ -362,8 +361,7 @@ void why_late_json(JsonBuilder *json, const Why *why)
     parts_json(json, late->slowest.parts);
 
     json_add(json, "causes: [");
-    for (guint i = 0; i < late->causes->len; i++) {
-        const LateCause *cause = &g_array_index(late->causes, LateCause, i);
+    FOR_ITEMS (const LateCause, cause, late->causes) {
         suspect_json_begin(json, why, cause);
         if (cause->sort == LATE_SETTING)
             json_add(json, "changed_to: %s", cause->edit.value);
@@ -409,8 +407,7 @@ void why_hops_json(JsonBuilder *json, const Why *why)
     const GArray *hops = why->story->hops;
     double parts[TIME_PARTS] = { 0 };
     json_add(json, "hops: [");
-    for (guint i = 0; i < hops->len; i++) {
-        const StoryHop *hop = &g_array_index(hops, StoryHop, i);
+    FOR_ITEMS (const StoryHop, hop, hops) {
         hop_json(json, why, hop);
         for (TimePart part = 0; part < TIME_PARTS; part++)
             parts[part] += (double)hop->parts[part];

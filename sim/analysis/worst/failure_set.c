@@ -22,12 +22,11 @@ enum { ADDED_KEYS = 3 };
 /* Returns a name that no [failure] section of the scenario has. */
 static char *unused_name(const Scenario *scenario)
 {
-    const GPtrArray *parts = scenario->failures;
     for (guint number = 1;; number++) {
         g_autofree char *name = number > 1 ? g_strdup_printf("worst%u", number) : g_strdup("worst");
         bool used = false;
-        for (guint i = 0; i < parts->len; i++)
-            used |= strcmp(((const Part *)parts->pdata[i])->name, name) == 0;
+        FOR_PARTS (part, scenario->failures)
+            used |= strcmp(part->name, name) == 0;
         if (!used)
             return g_steal_pointer(&name);
     }

@@ -28,10 +28,10 @@ typedef struct {
 
 typedef struct {
     const GraphElement *spots; /* what fails, in ascending order */
-    uint64_t
-        protocol_seed; /* another seed for the protocol, loss and jitter (Recording.protocol_seed); 0 in the search */
-    double ratio;      /* delivery_ratio; NaN if no node was expected to receive anything, or too large */
-    double latency;    /* latency_mean_ms; 0 if no node was reached */
+    /* Another seed for the protocol, loss and jitter (Recording.protocol_seed); 0 in the search. */
+    uint64_t protocol_seed;
+    double ratio;   /* delivery_ratio; NaN if no node was expected to receive anything, or too large */
+    double latency; /* latency_mean_ms; 0 if no node was reached */
     /* The nodes or links through which the most first copies passed in this run, the busiest first. */
     GraphElement carriers[FAILURE_SET_CARRIERS];
     uint32_t carrier_count;

@@ -24,12 +24,10 @@ static const PublicationRow *shown_publication(const RunResult *result)
     guint delivered = 0;
     for (guint i = 0; i < result->publications->len; i++)
         delivered += g_array_index(result->publications, PublicationRow, i).delivered;
-    const DeliveryRow *only = delivered > result->deliveries->len && result->deliveries->len
-                                  ? &g_array_index(result->deliveries, DeliveryRow, 0)
-                                  : NULL;
+    bool has_only_one = delivered > result->deliveries->len && result->deliveries->len;
+    const DeliveryRow *only = has_only_one ? &g_array_index(result->deliveries, DeliveryRow, 0) : NULL;
 
-    for (guint i = 0; i < result->publications->len; i++) {
-        const PublicationRow *row = &g_array_index(result->publications, PublicationRow, i);
+    FOR_ITEMS (const PublicationRow, row, result->publications) {
         if (only && (row->publication != only->publication || !g_str_equal(row->workload, only->workload)))
             continue;
         if (!found || is_worse(result, row, found))
@@ -43,11 +41,9 @@ static void add_own_failures(Picture *picture, const RunResult *result, SimTime 
 {
     static const char *const downs[] = { "down", "leave", "absent", NULL };
     static const char *const ups[] = { "up", "restart", "join", NULL };
-    for (guint i = 0; i < result->events->len; i++) {
-        const EventRow *row = &g_array_index(result->events, EventRow, i);
+    FOR_ITEMS (const EventRow, row, result->events)
         if (row->node < picture->nodes && row->time_s <= (double)time / 1e9)
             picture->node[row->node].failures += g_strv_contains(downs, row->kind) - g_strv_contains(ups, row->kind);
-    }
 }
 
 static void add_copy(Picture *picture, const PublicationRow *shown, const ArrivalRow *row)
@@ -64,12 +60,10 @@ static void add_copy(Picture *picture, const PublicationRow *shown, const Arriva
 
 static void add_copies(Picture *picture, const PublicationRow *shown, const RunResult *result)
 {
-    for (guint i = 0; i < result->deliveries->len; i++) {
-        const DeliveryRow *row = &g_array_index(result->deliveries, DeliveryRow, i);
+    FOR_ITEMS (const DeliveryRow, row, result->deliveries)
         add_copy(picture, shown,
                  &(ArrivalRow){ row->workload, row->publication, row->node, row->sender, row->published, row->delivered,
                                 row->hops, NULL });
-    }
     for (guint i = 0; i < result->arrivals->len; i++)
         add_copy(picture, shown, &g_array_index(result->arrivals, ArrivalRow, i));
 }
@@ -104,8 +98,7 @@ static void keep_subscribers(Picture *picture, const PublicationRow *shown, cons
         last = fmax(last, picture->node[v].arrival);
 
     g_autofree bool *is_member = g_new0(bool, picture->nodes);
-    for (guint i = 0; i < sessions->len; i++) {
-        const SubscriptionRow *row = &g_array_index(sessions, SubscriptionRow, i);
+    FOR_ITEMS (const SubscriptionRow, row, sessions) {
         double remaining = row->end < 0 ? INFINITY : (double)(row->end - shown->published) / SIM_MS;
         if (row->begin > shown->published || remaining <= 0 || !g_str_equal(row->name, group->name))
             continue;
@@ -162,8 +155,7 @@ static Picture *picture_of(const WorstAnswer *answer, const Scenario *scenario, 
     if (group)
         keep_subscribers(picture, shown, group, result->subscriptions);
 
-    for (guint i = 0; i < result->links->len; i++) {
-        const LinkRow *row = &g_array_index(result->links, LinkRow, i);
+    FOR_ITEMS (const LinkRow, row, result->links) {
         GraphElement spot = { row->a, row->b };
         bool cut = bsearch(&spot, worst->spots, answer->size, sizeof spot, graph_element_compare) != NULL;
         PictureLink link = { .a = row->a, .b = row->b, .cut = cut };

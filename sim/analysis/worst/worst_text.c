@@ -4,6 +4,7 @@
 #include <math.h>
 
 #include "analysis/plan_fields.h"
+#include "core/intern.h"
 #include "experiment/workers/budget.h"
 #include "report/format/json.h"
 #include "report/format/layout.h"
@@ -24,8 +25,7 @@ static char *node_text(const Worst *worst, NodeId node)
 static const char *spots_noun(const WorstAnswer *answer)
 {
     const char *single = answer->links ? "link" : "node";
-    g_autofree char *noun = domain_noun_for(answer->domain ? answer->domain : single, answer->size);
-    return g_intern_string(noun);
+    return intern_taken(domain_noun_for(answer->domain ? answer->domain : single, answer->size));
 }
 
 static char *spots_text(const WorstAnswer *answer, const Worst *worst)

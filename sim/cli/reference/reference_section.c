@@ -91,8 +91,7 @@ static void add_traits(GString *page, const char *section, const Variant *kind)
         g_string_append(all, ((const Overlay *)kind)->live ? "is dynamic" : "is static");
 
     g_autoptr(GArray) rows = sorted_traits(kind);
-    for (guint i = 0; i < rows->len; i++) {
-        const KindTrait *row = &g_array_index(rows, KindTrait, i);
+    FOR_ITEMS (const KindTrait, row, rows) {
         g_autofree char *when = row->when ? key_condition_text(row->when) : NULL;
         g_string_append_printf(all, "%s%s", all->len ? "; " : "", trait_text(section, row->trait));
         if (when)
