@@ -6,8 +6,7 @@
 #include "failure/span.h"
 
 typedef struct {
-    FailureCommon common;       /* must be the first member */
-    Distribution recover_after;
+    SpanCommon span;            /* must be the first member */
     Loss loss;
     int ends;
 } Config;
@@ -18,31 +17,29 @@ static const Param params[] = {
     { "ends", PARAM_CHOICE, FIELD(ends), "any", 0, 0,
       "which messages are affected; from: those that the selected nodes send; to: those that they receive; any: both",
       "any|from|to" },
-    FAILURE_COMMON,
-    SPAN_RECOVERY(Config),
+    SPAN_COMMON,
     PARAM_END
 };
 
-SPAN_FACTS(params, "until")
+SPAN_COMMON_FACTS(params)
 FAILURE_COMMON_DEFAULTS(params)
-KEY_FACTS(params, { "fraction count", KEY_AMOUNT, NULL })
 
 static void check(void *data, const Keys *keys)
 {
     Config *config = data;
     failure_check_selection(keys, FAILURE_DRAWS, false);
-    span_resolve(keys, config->common.at, &config->recover_after, &config->common.until);
+    span_resolve(keys, config->span.common.at, &config->span.recover_after, &config->span.common.until);
 }
 
 static void plan(const void *data, FailureScope *scope)
 {
     const Config *config = data;
     uint32_t count;
-    g_autofree NodeId *nodes = failure_select(scope, &config->common.selection, &count);
+    g_autofree NodeId *nodes = failure_select(scope, &config->span.common.selection, &count);
     bool all = count == failure_node_count(scope);
     Disturbance loss = { .kind = "loss", .nodes = all ? NULL : nodes, .count = count, .ends = (FailureEnds)config->ends,
                          .loss = &config->loss };
-    failure_disturb(scope, &loss, config->common.at, failure_until(config->common.until));
+    failure_disturb(scope, &loss, config->span.common.at, failure_until(config->span.common.until));
 }
 
 const Failure failure_loss = {

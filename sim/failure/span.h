@@ -12,19 +12,23 @@
       "time from the start of the failure to its end, in place of `until`", "constant" }
 
 /* `winners` are the other keys that set the end. */
-#define SPAN_FACTS(params, winners) \
-    KEY_FACTS(params, { "recover-after", KEY_VARIED_IF_WRITTEN, NULL }, \
-              { "recover-after", KEY_GIVES_WAY, winners })
+#define SPAN_FACT_ROWS(winners) \
+    { "recover-after", KEY_VARIED_IF_WRITTEN, NULL }, { "recover-after", KEY_GIVES_WAY, winners }
+#define SPAN_FACTS(params, winners) KEY_FACTS(params, SPAN_FACT_ROWS(winners))
 /* clang-format on */
 
 /* Checks the times of a failure.  If it has `recover_after`, sets *until, which is all that the run reads. */
 void span_resolve(const Keys *keys, SimTime at, const Distribution *recover_after, SimTime *until);
 
-/* The first member of a configuration with FAILURE_COMMON and SPAN_RECOVERY(SpanCommon). */
+/* The first member of a configuration with SPAN_COMMON. */
 typedef struct {
     FailureCommon common;
     Distribution recover_after;
 } SpanCommon;
+
+/* The keys that select the nodes and the time of a failure, and the facts about them. */
+#define SPAN_COMMON FAILURE_COMMON, SPAN_RECOVERY(SpanCommon)
+#define SPAN_COMMON_FACTS(params) KEY_FACTS(params, SPAN_FACT_ROWS("until"), { "fraction count", KEY_AMOUNT, NULL })
 
 /* Reports an error if no key selects nodes, and calls span_resolve(). */
 void span_common_check(void *config, const Keys *keys);
