@@ -6,10 +6,10 @@
 
 /* Runs the next statement for each `Type *item` of a GPtrArray, also for NULL. */
 #define FOR_POINTERS(Type, item, array) \
-    for (guint item##_at = 0, item##_once = 1; item##_once; item##_once = 0) \
-        for (Type *item; item##_at < (array)->len && (item = (array)->pdata[item##_at], 1); item##_at++)
+    for (guint item##_i_ = 0, item##_once_ = 1; item##_once_; item##_once_ = 0) \
+        for (Type *item; item##_i_ < (array)->len && (item = (array)->pdata[item##_i_], 1); item##_i_++)
 
 /* Runs the next statement for each element of a GArray of Type.  `item` points to the element. */
 #define FOR_ITEMS(Type, item, array) \
-    for (guint item##_at = 0, item##_once = 1; item##_once; item##_once = 0) \
-        for (Type *item; item##_at < (array)->len && (item = &g_array_index(array, Type, item##_at), 1); item##_at++)
+    for (guint item##_i_ = 0, item##_once_ = 1; item##_once_; item##_once_ = 0) \
+        for (Type *item; item##_i_ < (array)->len && (item = &g_array_index(array, Type, item##_i_), 1); item##_i_++)
