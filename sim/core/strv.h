@@ -9,3 +9,14 @@ static inline void strv_builder_add_all(GStrvBuilder *builder, char *const *stri
     for (; *strings; strings++)
         g_strv_builder_add(builder, *strings);
 }
+
+/* Joins an array of strings, as in "a, b or c".  Free the result. */
+static inline char *strings_join(const GPtrArray *strings, const char *between, const char *before_last)
+{
+    GString *out = g_string_new("");
+    for (guint i = 0; i < strings->len; i++) {
+        const char *separator = i + 1 < strings->len ? between : before_last;
+        g_string_append_printf(out, "%s%s", i ? separator : "", (char *)strings->pdata[i]);
+    }
+    return g_string_free(out, FALSE);
+}

@@ -130,11 +130,9 @@ char *advice_override(const Edit *edit)
 static const Expect *goal_at(const Plan *plan, const Axis *axis, const char *value)
 {
     g_autofree char *condition = g_strconcat(axis->key, "=", value, NULL);
-    for (guint i = 0; i < plan->expects->len; i++) {
-        const Expect *goal = plan->expects->pdata[i];
+    FOR_POINTERS (const Expect, goal, plan->expects)
         if (goal->where && g_strv_contains((const char *const *)goal->where, condition))
             return goal;
-    }
     return NULL;
 }
 

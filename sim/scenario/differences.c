@@ -168,11 +168,9 @@ GArray *settings_differences(const Ini *a, const Ini *b, SectionMatching matchin
     }
 
     g_autoptr(GPtrArray) unmatched = g_ptr_array_new();
-    for (guint s = 0; s < b->sections->len; s++) {
-        Section *section = b->sections->pdata[s];
+    FOR_POINTERS (Section, section, b->sections)
         if (!ini_section(a, section->type, section->name))
             g_ptr_array_add(unmatched, section);
-    }
 
     if (matching == MATCH_RENAMED) {
         match_renamed(a, b, partners, unmatched, are_equal);
@@ -193,8 +191,7 @@ GArray *settings_differences(const Ini *a, const Ini *b, SectionMatching matchin
 static void unify_section(GHashTable *spellings, const Section *section)
 {
     Vocabulary words = section_vocabulary(section);
-    for (guint i = 0; i < section->entries->len; i++) {
-        Entry *entry = &g_array_index(section->entries, Entry, i);
+    FOR_ITEMS (Entry, entry, section->entries) {
         g_autofree char *canonical = param_canonical(vocabulary_find(&words, entry->key), entry->value);
         g_autofree char *setting = g_strjoin("\n", section->kind, entry->key, canonical, NULL);
 
@@ -212,9 +209,7 @@ void layers_unify_spellings(Layers *layers)
     for (guint s = 0; s < layers->of_runs->len; s++)
         unify_section(spellings, layers->of_runs->pdata[s]);
 
-    for (guint v = 0; v < layers->of_variants->len; v++) {
-        const Ini *variant = layers->of_variants->pdata[v];
+    FOR_POINTERS (const Ini, variant, layers->of_variants)
         for (guint s = 0; s < variant->sections->len; s++)
             unify_section(spellings, variant->sections->pdata[s]);
-    }
 }

@@ -78,11 +78,9 @@ void fits_sockets(const Making *making)
                    "run-on = sockets does not support sets of nodes; remove this section or use run-on = simulator");
     if (scenario->settings.warmup) refuse(making, making_keys(making, "scenario", NULL), "warmup", "a warm-up");
     for (guint i = 0; i < scenario->workloads->len; i++) check_workload(making, scenario->workloads->pdata[i]);
-    for (guint i = 0; i < scenario->failures->len; i++) {
-        const Part *failure = scenario->failures->pdata[i];
+    FOR_PARTS (failure, scenario->failures)
         if (failure_keeps_state(failure))
             refuse(making, making_keys(making, "failure", failure->name), KEEP_STATE_KEY, "restarts with state");
-    }
     if (!scenario->models->len) return;
     const Part *model = scenario->models->pdata[0];
     keys_fault(making_keys(making, model->variant->name, model->name), NULL,

@@ -10,6 +10,7 @@
 #include <math.h>
 #include <string.h>
 
+#include "core/each.h"
 #include "core/error.h"
 #include "core/spelling.h"
 #include "core/units.h"
@@ -366,8 +367,7 @@ static Values evaluate(const Formula *formula, double a, double b)
 {
     Values stack[FORMULA_LENGTH_MAX] = { 0 };
     guint height = 0;
-    for (guint i = 0; i < formula->postfix->len; i++) {
-        const Operation *operation = &g_array_index(formula->postfix, Operation, i);
+    FOR_ITEMS (const Operation, operation, formula->postfix) {
         Values result;
         if (operation->code == OP_NUMBER) {
             result = (Values){ operation->number, operation->number, false };

@@ -27,16 +27,13 @@ static const Param *param_of(const Section *section, const char *key, const Scen
 static void add_section(GChecksum *sum, const Section *section, const Scenario *scenario)
 {
     g_autoptr(GArray) entries = g_array_new(FALSE, FALSE, sizeof(Entry));
-    for (guint i = 0; i < section->entries->len; i++) {
-        const Entry *entry = &g_array_index(section->entries, Entry, i);
+    FOR_ENTRIES (entry, section)
         if (settings_change_runs(section->kind, entry->key)) g_array_append_val(entries, *entry);
-    }
     /* Ignore sections without keys, except those of communication models: they have an effect even without keys. */
     if (!entries->len && !section->type->model) return;
     g_array_sort(entries, compare_strings); /* by their first member, the key */
     add(sum, section->title);
-    for (guint i = 0; i < entries->len; i++) {
-        const Entry *entry = &g_array_index(entries, Entry, i);
+    FOR_ITEMS (const Entry, entry, entries) {
         g_autofree char *value = param_exact(scenario ? param_of(section, entry->key, scenario) : NULL, entry->value);
         add(sum, entry->key);
         add(sum, value);
@@ -67,10 +64,8 @@ char **settings_row_hashes(const Plan *plan, const GPtrArray *settings)
         add(sum, "");
 
         /* The order of communication models, and a named section without keys, can affect the results too. */
-        for (guint s = 0; s < setting->sections->len; s++) {
-            const Section *section = setting->sections->pdata[s];
+        FOR_SECTIONS (section, setting->sections)
             if (section->type->model || (section->name && !section->entries->len)) add(sum, section->title);
-        }
         hashes[i] = g_strdup(g_checksum_get_string(sum));
     }
     return hashes;

@@ -75,11 +75,26 @@ Section *ini_add(Ini *text, const Section *section)
 
 Entry *section_entry(const Section *section, const char *key)
 {
-    for (guint i = 0; i < section->entries->len; i++) {
-        Entry *entry = &g_array_index(section->entries, Entry, i);
+    FOR_ITEMS (Entry, entry, section->entries) {
         if (entry->key[0] == key[0] && strcmp(entry->key, key) == 0) return entry; /* saves most calls */
     }
     return NULL;
+}
+
+void section_put(Section *section, Entry entry)
+{
+    Entry *old = section_entry(section, entry.key);
+    if (old)
+        *old = entry;
+    else
+        g_array_append_val(section->entries, entry);
+}
+
+void section_remove(Section *section, const char *key)
+{
+    const Entry *entry = section_entry(section, key);
+    if (entry)
+        g_array_remove_index(section->entries, (guint)(entry - entry_at(section, 0)));
 }
 
 const Entry *ini_entry(const Ini *text, const char *kind, const char *name, const char *key)
@@ -123,8 +138,9 @@ Vocabulary section_vocabulary(const Section *section)
     Vocabulary words = { .kind = section->type };
     if (section_borrows(section->type)) {
         const Section *protocol = g_hash_table_lookup(section->index, &(Section){ .type = section_kind("protocol") });
-        const Entry *kind = protocol ? section_entry(protocol, "kind") : NULL;
-        if (kind && kind->value) words.variant = category_find(category_of("protocol"), kind->value, NULL);
+        const char *kind = written_value(protocol, "kind");
+        if (kind)
+            words.variant = category_find(category_of("protocol"), kind, NULL);
     }
     if (!section->type->kind) return words;
     const Category *category = category_of(section->type->name);
@@ -139,10 +155,8 @@ Vocabulary section_vocabulary(const Section *section)
 Keys *section_keys(const Section *section, Faults *faults, const char *directory)
 {
     Keys *keys = keys_new(faults, section->title, section->line, directory);
-    for (guint i = 0; i < section->entries->len; i++) {
-        const Entry *entry = &g_array_index(section->entries, Entry, i);
+    FOR_ENTRIES (entry, section)
         keys_add(keys, entry->key, entry->value, entry->line);
-    }
     return keys;
 }
 

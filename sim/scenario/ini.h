@@ -48,9 +48,7 @@ typedef struct Ini {
 #define FOR_SECTIONS(section, sections) FOR_POINTERS(const Section, section, sections)
 
 /* Runs the next statement for each entry of a section.  The statement must not add or remove any there. */
-#define FOR_ENTRIES(entry, section) \
-    for (const Entry *entry = (const Entry *)(void *)(section)->entries->data; \
-         entry && entry < &g_array_index((section)->entries, Entry, (section)->entries->len); entry++)
+#define FOR_ENTRIES(entry, section) FOR_ITEMS(const Entry, entry, (section)->entries)
 
 /* Parses a scenario file.  Reports errors and returns the lines without errors; NULL if the bytes are no text. */
 Ini *ini_parse(const char *bytes, gsize length, Faults *faults);
@@ -70,6 +68,12 @@ Section *ini_section(const Ini *text, const SectionKind *type, const char *name)
 Entry *section_entry(const Section *section, const char *key);
 Vocabulary section_vocabulary(const Section *section);
 const Param *section_param(const Section *section, const char *key); /* NULL: the section cannot have this key */
+
+/* Replaces the entry that has this key, or appends one. */
+void section_put(Section *section, Entry entry);
+
+/* Does nothing if the section lacks the key. */
+void section_remove(Section *section, const char *key);
 
 static inline const Entry *entry_at(const Section *section, guint i)
 {

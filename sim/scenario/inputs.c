@@ -6,6 +6,7 @@
 #include "core/compare.h"
 #include "core/file.h"
 #include "core/path.h"
+#include "core/strv.h"
 #include "registry/plugins.h"
 
 static GHashTable *code_of_kinds;       /* maps each added kind to the checksums of its plug-in and that one's modules */
@@ -79,16 +80,15 @@ static char *lines_of(GHashTable *one, GHashTable *other, const char *directory)
     g_autoptr(GPtrArray) list = g_ptr_array_new_with_free_func(g_free);
     GHashTable *const tables[] = { one, other };
     for (size_t t = 0; t < G_N_ELEMENTS(tables); t++) {
-        GHashTableIter iter;
-        gpointer path, sum;
         if (!tables[t]) continue;
+
+        GHashTableIter iter;
         g_hash_table_iter_init(&iter, tables[t]);
-        while (g_hash_table_iter_next(&iter, &path, &sum))
+        for (gpointer path, sum; g_hash_table_iter_next(&iter, &path, &sum);)
             g_ptr_array_add(list, directory ? g_strconcat(sum, " ", inputs_name(path, directory), NULL) : g_strdup(sum));
     }
     g_ptr_array_sort(list, compare_strings);
-    g_ptr_array_add(list, NULL);
-    return g_strjoinv("\n", (char **)list->pdata);
+    return strings_join(list, "\n", "\n");
 }
 
 char *inputs_end(const char *directory, bool accepted)

@@ -22,19 +22,14 @@ struct ModelCheck {
 
 const void *model_config(const ModelCheck *check, const char *section, const char *name)
 {
-    const GPtrArray *parts = check->scenario->models;
-    for (guint i = 0; i < parts->len; i++) {
-        const Part *part = parts->pdata[i];
+    FOR_PARTS (part, check->scenario->models)
         if (strcmp(part->variant->name, section) == 0 && strcmp(part->name, name) == 0) return part->config;
-    }
     return NULL;
 }
 
 const void *model_config_at(const ModelCheck *check, const char *section, uint32_t i, const char **name)
 {
-    const GPtrArray *parts = check->scenario->models;
-    for (guint p = 0; p < parts->len; p++) {
-        const Part *part = parts->pdata[p];
+    FOR_PARTS (part, check->scenario->models) {
         if (strcmp(part->variant->name, section) != 0 || i-- > 0) continue;
         *name = part->name;
         return part->config;
@@ -64,10 +59,8 @@ void model_note(ModelCheck *check, const char *key, const char *format, ...)
 
 bool model_refer_any(ModelCheck *check, const char *key, const char *const *sections, const char *name)
 {
-    const GPtrArray *parts = check->scenario->models;
     g_autoptr(GPtrArray) names = g_ptr_array_new();
-    for (guint i = 0; i < parts->len; i++) {
-        const Part *part = parts->pdata[i];
+    FOR_PARTS (part, check->scenario->models) {
         if (!g_strv_contains(sections, part->variant->name)) continue;
         if (strcmp(part->name, name) == 0) return true;
         g_ptr_array_add(names, (gpointer)part->name);
@@ -212,8 +205,7 @@ static void note_warmup(const Making *making)
 void fits_models(Making *making)
 {
     note_warmup(making);
-    for (guint i = 0; i < making->scenario->models->len; i++) {
-        const Part *part = making->scenario->models->pdata[i];
+    FOR_PARTS (part, making->scenario->models) {
         if (!part->config) continue;
         ModelSection section = { part->variant->name, part->name, part->config };
         ModelCheck check = { making->scenario, making_keys(making, section.section, section.name),

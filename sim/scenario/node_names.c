@@ -249,8 +249,7 @@ void making_name_nodes(Making *making)
 {
     note_mixed_names(making);
     making->names = scenario_names(making->scenario);
-    for (guint s = 0; s < making->setting->sections->len; s++) {
-        const Section *section = making->setting->sections->pdata[s];
+    FOR_SECTIONS (section, making->setting->sections) {
         Vocabulary words = section_vocabulary(section);
         bool is_failure = section->type == section_kind("failure") && words.variant;
         if (is_failure)

@@ -37,8 +37,7 @@ static SimTime end_of(const Making *making, const Part **latest)
     const Scenario *scenario = making->scenario;
     SimTime end = -1;
     bool drawn = false;
-    for (guint i = 0; i < scenario->workloads->len; i++) {
-        const Part *part = scenario->workloads->pdata[i];
+    FOR_PARTS (part, scenario->workloads) {
         const Workload *workload = (const Workload *)part->variant;
         /* Time of the last publication; -1 if it is random. */
         SimTime last = part->config && workload->last ? workload->last(part->config) : -1;

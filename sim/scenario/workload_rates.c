@@ -59,8 +59,7 @@ static Activity activity_of(const Part *part, double amount)
 static double simultaneous_peak(const GArray *activities)
 {
     g_autoptr(GArray) steps = g_array_new(FALSE, FALSE, sizeof(Step));
-    for (guint i = 0; i < activities->len; i++) {
-        const Activity *one = &g_array_index(activities, Activity, i);
+    FOR_ITEMS (const Activity, one, activities) {
         const Step both[] = { { one->first, one->amount }, { one->last, -one->amount } };
         g_array_append_vals(steps, both, G_N_ELEMENTS(both));
     }
@@ -81,11 +80,9 @@ static double simultaneous_peak(const GArray *activities)
 
     /* The running sum has the rounding errors of all earlier steps, so add again. */
     double sum = 0;
-    for (guint i = 0; i < activities->len; i++) {
-        const Activity *one = &g_array_index(activities, Activity, i);
+    FOR_ITEMS (const Activity, one, activities)
         if (one->first <= peak_time && peak_time < one->last)
             sum += one->amount;
-    }
     return sum;
 }
 
@@ -109,8 +106,7 @@ double workloads_rate(const Scenario *scenario)
 static double packets_between(const GArray *activities, double from, double until)
 {
     double sum = 0;
-    for (guint i = 0; i < activities->len; i++) {
-        const Activity *one = &g_array_index(activities, Activity, i);
+    FOR_ITEMS (const Activity, one, activities) {
         double overlap = MIN(until, one->first + one->length) - MAX(from, one->first);
         if (overlap > 0)
             sum += fmin(one->amount, one->packets * overlap / one->length);

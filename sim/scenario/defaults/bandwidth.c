@@ -92,8 +92,7 @@ static double weighted_median(GArray *components)
     g_array_sort(components, compare_doubles);
 
     double sum = 0;
-    for (guint i = 0; i < components->len; i++) {
-        const Component *component = &g_array_index(components, Component, i);
+    FOR_ITEMS (const Component, component, components) {
         sum += component->share;
         if (sum >= HALF)
             return component->rate;

@@ -166,20 +166,17 @@ static void section_supply(StoredRow row, Section *section)
     for (const GList *key = keys; key; key = key->next)
         entry_supply(section, key->data, text_of(derived, key->data));
 
-    for (guint i = 0; i < row.values->former->len; i++) {
-        const FormerDefault *former = &g_array_index(row.values->former, FormerDefault, i);
+    FOR_ITEMS (const FormerDefault, former, row.values->former)
         if (belongs_to(former, section))
             entry_supply(section, former->param->name, former->value);
-    }
 }
 
 /* `over = auto` only asks for the default, so readers get the transport that the runs had. */
 static void remove_auto_transport(Ini *setting)
 {
     Section *protocol = ini_section(setting, section_kind("protocol"), NULL);
-    const Entry *over = protocol ? section_entry(protocol, "over") : NULL;
-    if (over && g_str_equal(over->value, "auto"))
-        g_array_remove_index(protocol->entries, (guint)(over - &g_array_index(protocol->entries, Entry, 0)));
+    if (g_strcmp0(written_value(protocol, "over"), "auto") == 0)
+        section_remove(protocol, "over");
 }
 
 void stored_values_add(StoredRow row, Ini *setting)
@@ -247,8 +244,7 @@ static void fallbacks_add(JsonObject *all, const Section *section, StoredRow row
 {
     Vocabulary words = section_vocabulary(section);
     g_autoptr(GPtrArray) params = vocabulary_keys(&words);
-    for (guint i = 0; i < params->len; i++) {
-        const Param *param = params->pdata[i];
+    FOR_POINTERS (const Param, param, params) {
         if (!param->fallback)
             continue;
 
@@ -294,9 +290,7 @@ static void key_rename(Section *section, const char *then, const char *now)
         return;
 
     /* The former name won over the present one. */
-    const Entry *loser = section_entry(section, now);
-    if (loser)
-        g_array_remove_index(section->entries, (guint)(loser - &g_array_index(section->entries, Entry, 0)));
+    section_remove(section, now);
     section_entry(section, then)->key = now;
 }
 
@@ -306,12 +300,10 @@ static void keys_rename(Ini *text)
         const char *section, *then, *now;
     } renamed[] = { { "failure", "budget", "fraction" }, { "zmq", "process", "processes" } };
 
-    for (guint s = 0; s < text->sections->len; s++) {
-        Section *section = text->sections->pdata[s];
+    FOR_POINTERS (Section, section, text->sections)
         for (size_t i = 0; section->type && i < G_N_ELEMENTS(renamed); i++)
             if (g_str_equal(section->kind, renamed[i].section))
                 key_rename(section, renamed[i].then, renamed[i].now);
-    }
 }
 
 Layers *stored_layers_read(Ini *file, const char *const *overrides, Faults *faults)

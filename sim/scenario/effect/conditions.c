@@ -7,6 +7,7 @@
 #include "core/arrivals.h"
 #include "core/condition.h"
 #include "core/duration.h"
+#include "core/strv.h"
 #include "protocol/extensible.h"
 #include "registry.h"
 #include "scenario/effect/effects.h"
@@ -268,11 +269,9 @@ static bool any_section_meets(const Scenario *scenario, const char *section, con
 
     const SectionKind *kind = section_kind(section);
     const GPtrArray *parts = scenario_parts_of(scenario, kind);
-    for (guint i = 0; i < parts->len; i++) {
-        subject.part = parts->pdata[i];
-        if (kind->model && strcmp(subject.part->variant->name, section) != 0)
-            continue;
-        if (key_meets(&subject, key, test))
+    FOR_PARTS (part, parts) {
+        subject.part = part;
+        if ((!kind->model || strcmp(part->variant->name, section) == 0) && key_meets(&subject, key, test))
             return true;
     }
     return false;
@@ -381,11 +380,5 @@ char *protocols_with_trait(Trait trait)
         }
     }
 
-    GString *text = g_string_new(NULL);
-    for (guint i = 0; i < items->len; i++) {
-        if (i > 0)
-            g_string_append(text, i + 1 < items->len ? ", " : ", or ");
-        g_string_append(text, items->pdata[i]);
-    }
-    return g_string_free(text, FALSE);
+    return strings_join(items, ", ", ", or ");
 }

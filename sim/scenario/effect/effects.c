@@ -349,11 +349,9 @@ static GPtrArray *find_all(Scenario *const *scenarios, const GPtrArray *settings
     for (; findings.row < settings->len; findings.row++)
         check_scenario(&findings, scenarios[findings.row], settings->pdata[findings.row]);
 
-    for (guint i = 0; i < findings.order->len; i++) {
-        const Finding *finding = findings.order->pdata[i];
+    FOR_POINTERS (const Finding, finding, findings.order)
         if (finding->why && !finding->is_mild)
             faults_add(idle, finding->line, finding->title, finding->key, "%s", finding->why);
-    }
     return findings.order;
 }
 
@@ -380,8 +378,7 @@ GPtrArray *effects_idle_keys(const Plan *plan, uint32_t variant)
     g_autoptr(GPtrArray) all = find_all(scenarios, settings, false, ignored);
 
     GPtrArray *keys = g_ptr_array_new();
-    for (guint i = 0; i < all->len; i++) {
-        const Finding *finding = all->pdata[i];
+    FOR_POINTERS (const Finding, finding, all) {
         if (!finding->why || !finding->key || finding->is_of_failure)
             continue;
 
@@ -399,8 +396,7 @@ void effects_check_plan(const Plan *plan, const GPtrArray *settings, Faults *fau
     const Entry *kind = ini_entry(settings->pdata[0], "protocol", NULL, "kind");
     bool has_own_protocol = !kind || kind->layer != LAYER_SET;
 
-    for (guint i = 0; i < all->len; i++) {
-        const Finding *finding = all->pdata[i];
+    FOR_POINTERS (const Finding, finding, all) {
         if (finding->why && finding->is_mild && has_own_protocol)
             faults_add(faults_notes(faults), finding->line, finding->title, finding->key, "%s", finding->why);
 

@@ -54,13 +54,10 @@ static const void *field_of(const Scenario *scenario, const Key *key)
     if (subject.params)
         return subject_setting(&subject, key->name).field;
 
-    const GPtrArray *parts = scenario_parts_of(scenario, section->type);
-    for (guint i = 0; i < parts->len; i++) {
-        subject.part = parts->pdata[i];
-        if (strcmp(subject.part->name, section->name) != 0)
-            continue;
+    FOR_PARTS (part, scenario_parts_of(scenario, section->type)) {
+        subject.part = part;
         Setting setting = subject_setting(&subject, key->name);
-        if (setting.param == key->param)
+        if (strcmp(part->name, section->name) == 0 && setting.param == key->param)
             return setting.field;
     }
     return NULL;
@@ -122,8 +119,7 @@ static GHashTable *idle_keys(const VariationBuilder *builder, uint32_t variant, 
 {
     GHashTable *idle = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
     g_autoptr(GPtrArray) extended = g_ptr_array_new();
-    for (guint i = 0; i < keys->len; i++) {
-        const Key *key = &g_array_index(keys, Key, i);
+    FOR_ITEMS (const Key, key, keys) {
         if (section_entry(key->section, key->name))
             continue;
         g_array_append_val(key->section->entries, ((Entry){ key->name, "", 1, LAYER_SET }));
@@ -315,8 +311,8 @@ static void propose_all(VariationBuilder *builder, uint32_t variant)
 /* True if `b` has all entries of `a`, apart from `key`. */
 static bool is_subset(const Ini *a, const Ini *b, const Key *key)
 {
-    for (guint i = 0; i < a->sections->len; i++) {
-        const Section *section = a->sections->pdata[i], *other = ini_section(b, section->type, section->name);
+    FOR_SECTIONS (section, a->sections) {
+        const Section *other = ini_section(b, section->type, section->name);
         FOR_ENTRIES (entry, section) {
             const Entry *same = other ? section_entry(other, entry->key) : NULL;
             bool is_key = strcmp(entry->key, key->name) == 0 && strcmp(section->title, key->section->title) == 0;
@@ -434,8 +430,7 @@ Variations *variations_new(const Plan *plan, uint32_t point, GError **error)
 
 void variations_free(Variations *variations)
 {
-    for (guint i = 0; i < variations->list->len; i++) {
-        Variation *variation = variations->list->pdata[i];
+    FOR_POINTERS (Variation, variation, variations->list) {
         for (VariedScenario *varied = variation->of; varied < variation->of + variations->plan->variant_count;
              varied++) {
             g_clear_pointer(&varied->scenario, scenario_free);

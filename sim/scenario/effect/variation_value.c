@@ -78,15 +78,13 @@ static char *preset_value(const Section *section, const char *key)
         return found;
 
     g_free(found);
-    const Entry *written = section_entry(section, same->name);
-    found = written ? g_strdup(written->value) : preset_value(section, same->name);
+    found = g_strdup(written_value(section, same->name)) ?: preset_value(section, same->name);
     return found ? found : g_strdup(same->fallback);
 }
 
 char *variation_current_value(const Scenario *scenario, const Section *section, const Param *param, const void *field)
 {
-    const Entry *entry = section_entry(section, param->name);
-    char *value = entry ? g_strdup(entry->value) : preset_value(section, param->name);
+    char *value = g_strdup(written_value(section, param->name)) ?: preset_value(section, param->name);
     if (!value)
         value = g_strdup(scenario_supplied(scenario, section->kind, section->name, param->name));
     if (value)

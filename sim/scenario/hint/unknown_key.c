@@ -29,11 +29,9 @@ static GPtrArray *key_names(const Vocabulary *words)
         g_ptr_array_add(names, (gpointer)p->name);
 
     g_autoptr(GPtrArray) keys = vocabulary_keys(words);
-    for (guint i = 0; i < keys->len; i++) {
-        const Param *key = keys->pdata[i];
+    FOR_POINTERS (const Param, key, keys)
         if (!g_ptr_array_find_with_equal_func(names, key->name, g_str_equal, NULL))
             g_ptr_array_add(names, (gpointer)key->name);
-    }
     return names;
 }
 

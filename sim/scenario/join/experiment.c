@@ -87,10 +87,8 @@ static void write_answers(Join *join, const GArray *lines)
     }
 
     join_write_key(join, "answer", list->str);
-    for (guint i = 0; i < lines->len; i++) {
-        const Written *line = &g_array_index(lines, Written, i);
+    FOR_ITEMS (const Written, line, lines)
         join_mark(join, line->file->first_variant, line->section, line->entry);
-    }
 }
 
 static bool is_overridden(const Join *join, const char *key)
@@ -198,8 +196,7 @@ static void write_equal(Join *join, const Param *param, const GArray *lines)
 /* The joined text has only one of the values, so its check would miss an error in the others. */
 static void check_values(const Param *param, const GArray *lines)
 {
-    for (guint i = 0; i < lines->len; i++) {
-        const Written *line = &g_array_index(lines, Written, i);
+    FOR_ITEMS (const Written, line, lines) {
         g_autoptr(Keys) keys = section_keys(line->section, line->file->errors, line->file->directory);
         Settings settings = { 0 };
         if (g_str_equal(param->name, "answer")) {

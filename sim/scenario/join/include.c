@@ -101,19 +101,9 @@ static void merge_section(Inclusion *inclusion, const SourceFile *file, const Se
         to->line = line_add(inclusion, file, from->line);
     }
 
-    for (guint i = 0; i < from->entries->len; i++) {
-        Entry entry = *entry_at(from, i);
-        if (entry_at(from, i) == include_of(file))
-            continue;
-
-        entry.line = line_add(inclusion, file, entry.line);
-        entry.layer = LAYER_VARIANT;
-        Entry *earlier = section_entry(to, entry.key);
-        if (earlier)
-            *earlier = entry;
-        else
-            g_array_append_val(to->entries, entry);
-    }
+    FOR_ENTRIES (entry, from)
+        if (entry != include_of(file))
+            section_put(to, (Entry){ entry->key, entry->value, line_add(inclusion, file, entry->line), LAYER_VARIANT });
 }
 
 /* A file changes the earlier ones as a variant changes a file. */
@@ -122,16 +112,13 @@ static void merge_file(Inclusion *inclusion, const SourceFile *file)
     for (guint i = 0; i < file->ini->sections->len; i++)
         merge_section(inclusion, file, file->ini->sections->pdata[i]);
 
-    const GPtrArray *sections = inclusion->merged->sections;
-    for (guint i = 0; i < sections->len; i++)
-        if (((const Section *)sections->pdata[i])->type)
-            layers_prune(inclusion->merged, sections->pdata[i], LAYER_VARIANT);
+    FOR_POINTERS (Section, section, inclusion->merged->sections)
+        if (section->type)
+            layers_prune(inclusion->merged, section, LAYER_VARIANT);
 
-    for (guint i = 0; i < sections->len; i++) {
-        GArray *entries = ((const Section *)sections->pdata[i])->entries;
-        for (guint k = 0; k < entries->len; k++)
-            g_array_index(entries, Entry, k).layer = LAYER_FILE;
-    }
+    FOR_SECTIONS (section, inclusion->merged->sections)
+        FOR_ITEMS (Entry, entry, section->entries)
+            entry->layer = LAYER_FILE;
 }
 
 static void take_file(Inclusion *inclusion, SourceFile *file);

@@ -4,6 +4,7 @@
 #include "core/error.h"
 #include "core/fault.h"
 #include "core/path.h"
+#include "core/strv.h"
 #include "scenario/hint/hint.h"
 #include "scenario/join/include.h"
 #include "scenario/join/join_private.h"
@@ -29,10 +30,8 @@ static bool file_parse(JoinFile *file, guint number, const char *const *override
     file->notes = faults_new_mapped(file->path, map);
     g_autofree char *text = ini_text(bytes, length, file->errors);
     Ini *ini = text ? ini_parse(text, strlen(text), file->errors) : NULL;
-    if (!ini) {
-        error_set(error, SIM_ERROR_SCENARIO, "%s", faults_at(file->errors, 0)->text);
-        return false;
-    }
+    if (!ini)
+        return error_set(error, SIM_ERROR_SCENARIO, "%s", faults_at(file->errors, 0)->text);
 
     correct_file(ini, file->errors);
     file->lines = ini_lines(text);
@@ -60,8 +59,7 @@ static bool has_no_errors(const Join *join, GError **error)
     if (!texts->len)
         return true;
 
-    g_ptr_array_add(texts, NULL);
-    g_autofree char *all = g_strjoinv("\n", (char **)texts->pdata);
+    g_autofree char *all = strings_join(texts, "\n", "\n");
     return error_set(error, SIM_ERROR_SCENARIO, "%s", all);
 }
 

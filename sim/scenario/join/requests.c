@@ -45,8 +45,7 @@ void join_write_first_of_each(Join *join, const char *kind)
 {
     g_autoptr(GHashTable) owners = g_hash_table_new(g_str_hash, g_str_equal); /* name of a section → its JoinFile */
     for (const JoinFile *file = join->files; file < join->files + join->file_count; file++) {
-        const GPtrArray *sections = file->layers->file->sections;
-        FOR_SECTIONS (section, sections) {
+        FOR_SECTIONS (section, file->layers->file->sections) {
             if (!g_str_equal(section->kind, kind))
                 continue;
 
@@ -117,8 +116,7 @@ static void write_goal(Join *join, const JoinedGoal *goal, GHashTable *titles)
     write_goal_key(join, goal, "metric", goal->metric);
     write_goal_key(join, goal, "of", goal->of);
     write_goal_key(join, goal, "against", goal->against);
-    for (guint i = 0; i < goal->section->entries->len; i++) {
-        const Entry *entry = entry_at(goal->section, i);
+    FOR_ENTRIES (entry, goal->section) {
         g_autofree char *value = join_typed_value(join, goal->file, goal->section, entry);
         if (!g_strv_contains((const char *const[]){ "metric", "of", "against", NULL }, entry->key))
             write_goal_key(join, goal, entry->key, value);
@@ -156,9 +154,8 @@ void join_write_goals(Join *join)
 {
     g_autoptr(GHashTable) titles = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
     for (const JoinFile *file = join->files; file < join->files + join->file_count; file++) {
-        const GPtrArray *sections = file->layers->file->sections;
-        for (guint i = 0; i < sections->len; i++)
-            if (((const Section *)sections->pdata[i])->type->params == expect_params)
-                write_goals_of_section(join, file, sections->pdata[i], titles);
+        FOR_SECTIONS (section, file->layers->file->sections)
+            if (section->type->params == expect_params)
+                write_goals_of_section(join, file, section, titles);
     }
 }

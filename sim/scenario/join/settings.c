@@ -87,8 +87,7 @@ static bool is_same_everywhere(const Join *join, const Section *shared, const En
 /* With `kinds`, adds only the keys that decide which other keys a section has; otherwise only the others. */
 static void find_shared_keys(Join *join, bool kinds)
 {
-    for (guint i = 0; i < join->shared->sections->len; i++) {
-        Section *shared = join->shared->sections->pdata[i];
+    FOR_POINTERS (Section, shared, join->shared->sections) {
         const Section *first = section_in(&join->variants[0], shared);
         FOR_ENTRIES (entry, first)
             if (join_is_kind(entry) == kinds && !join_is_of_experiment(first, entry) &&

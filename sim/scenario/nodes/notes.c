@@ -145,13 +145,10 @@ void fits_selectors(const Making *making)
             note_small_count(making, "nodes", set->name, &set->members);
     }
 
-    for (guint i = 0; i < scenario->groups->len; i++) {
-        const Group *group = scenario->groups->pdata[i];
+    FOR_POINTERS (const Group, group, scenario->groups)
         note_small_count(making, "group", group->name, &group->members);
-    }
 
-    for (guint i = 0; i < scenario->failures->len; i++) {
-        Part *failure = scenario->failures->pdata[i];
+    FOR_POINTERS (Part, failure, scenario->failures) {
         check_match(making, "failure", failure->name, match_of_failure(scenario, failure));
         fits_failure_selectors(making, failure);
     }

@@ -208,10 +208,8 @@ static void add_sections(GPtrArray *lines, const Scenario *scenario, const Ini *
         add_line(lines, ini_section(setting, section_kind("nodes"), set->name), NULL, text);
     }
 
-    for (guint i = 0; i < scenario->groups->len; i++) {
-        const Group *group = scenario->groups->pdata[i];
+    FOR_POINTERS (const Group, group, scenario->groups)
         add_keys(lines, scenario, ini_section(setting, section_kind("group"), group->name), group_params, group);
-    }
 
     add_keys(lines, scenario, ini_section(setting, section_kind("protocol"), NULL), scenario->protocol.variant->params,
              scenario->protocol.config);

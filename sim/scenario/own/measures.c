@@ -3,6 +3,7 @@
  * named quantity of which a protocol or a dynamic overlay records samples. */
 #include <string.h>
 
+#include "core/intern.h"
 #include "protocol/extensible.h"
 #include "registry/plugins.h"
 #include "scenario/metrics.h"
@@ -23,8 +24,7 @@ G_LOCK_DEFINE_STATIC(expanded);
 
 const char *measure_metric(const char *measure, MeasureMetric metric)
 {
-    g_autofree char *name = g_strconcat(measure, "_", forms[metric].suffix, NULL);
-    return g_intern_string(name);
+    return intern_taken(g_strconcat(measure, "_", forms[metric].suffix, NULL));
 }
 
 static MetricName metric_of(const MetricName *measure, MeasureMetric m)

@@ -143,9 +143,8 @@ void ratios_list(GPtrArray *declared)
 /* True if the name begins like the metrics of a section [failure NAME]. */
 static bool is_of_failure(const Scenario *scenario, const char *name)
 {
-    for (guint i = 0; i < scenario->failures->len; i++) {
-        g_autofree char *prefix =
-            g_strconcat("failure_", ((const Part *)scenario->failures->pdata[i])->name, "_", NULL);
+    FOR_PARTS (failure, scenario->failures) {
+        g_autofree char *prefix = g_strconcat("failure_", failure->name, "_", NULL);
         if (g_str_has_prefix(name, g_strdelimit(prefix, "-", '_')))
             return true;
     }
@@ -263,9 +262,8 @@ static const char *usual_series(const Plan *plan)
 /* Returns the metrics that sections [plot] draw over time, without brackets, as one list; NULL if there are none. */
 static const char *series_metrics_of(const Plan *plan)
 {
-    const GPtrArray *sections = plan->layers->file->sections;
     g_autoptr(GString) list = g_string_new("");
-    FOR_SECTIONS (section, sections) {
+    FOR_SECTIONS (section, plan->layers->file->sections) {
         if (strcmp(section->kind, "plot") != 0 || g_strcmp0(written_value(section, "x"), "time") != 0)
             continue;
 

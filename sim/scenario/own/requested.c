@@ -6,6 +6,7 @@
 
 #include "core/compare.h"
 #include "core/declared.h"
+#include "core/intern.h"
 #include "core/metric_text.h"
 #include "core/suggest.h"
 #include "core/units.h"
@@ -47,8 +48,7 @@ static char *share_read(const char *text, Quorum *quorum)
 /* The result is never freed. */
 static const char *joined(const char *first, const char *second, const char *third)
 {
-    g_autofree char *text = g_strconcat(first, second, third, NULL);
-    return g_intern_string(text);
+    return intern_taken(g_strconcat(first, second, third, NULL));
 }
 
 static void pair_declare(const MetricName *reached, const MetricName *time, const MetricText *needs)
@@ -209,11 +209,10 @@ static void requests_add(GHashTable *names, const char *list)
 
 static void requests_of_sections(GHashTable *names, const Ini *ini)
 {
-    FOR_SECTIONS (section, ini->sections) {
-        for (guint i = 0; i < section->entries->len; i++)
-            if (key_names_metrics(section->kind, entry_at(section, i)->key))
-                requests_add(names, entry_at(section, i)->value);
-    }
+    FOR_SECTIONS (section, ini->sections)
+        FOR_ENTRIES (entry, section)
+            if (key_names_metrics(section->kind, entry->key))
+                requests_add(names, entry->value);
 }
 
 const char *requested_metrics(const Ini *file, const GPtrArray *settings)
@@ -227,6 +226,5 @@ const char *requested_metrics(const Ini *file, const GPtrArray *settings)
     guint count;
     g_autofree char **sorted = (char **)g_hash_table_get_keys_as_array(names, &count);
     qsort(sorted, count, sizeof *sorted, compare_strings);
-    g_autofree char *list = g_strjoinv(",", sorted);
-    return count ? g_intern_string(list) : NULL;
+    return count ? intern_taken(g_strjoinv(",", sorted)) : NULL;
 }
