@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "core/each.h"
 #include "core/error.h"
 #include "core/fault.h"
 #include "core/formatted.h"
@@ -195,10 +196,8 @@ void faults_add(Faults *faults, int line, const char *section, const char *key, 
 char *faults_text(const Faults *faults)
 {
     GString *text = g_string_new(NULL);
-    for (guint i = 0; i < faults->list->len; i++) {
-        const Fault *fault = &g_array_index(faults->list, Fault, i);
+    FOR_ITEMS (const Fault, fault, faults->list)
         g_string_append_printf(text, "%s%s", text->len ? "\n" : "", fault->text);
-    }
     return g_string_free(text, FALSE);
 }
 
@@ -266,10 +265,8 @@ const char *keys_section(const Keys *keys)
 
 static Given *find(const Keys *keys, const char *key)
 {
-    for (guint i = 0; i < keys->given->len; i++) {
-        Given *given = &g_array_index(keys->given, Given, i);
+    FOR_ITEMS (Given, given, keys->given)
         if (g_strcmp0(given->key, key) == 0) return given;
-    }
     return NULL;
 }
 

@@ -5,6 +5,7 @@
 
 #include <string.h>
 
+#include "core/each.h"
 #include "core/excerpt.h"
 #include "core/table/literal.h"
 #include "dataset/inventory/inventory.h"
@@ -121,23 +122,19 @@ static bool brackets_are_lists(const ListColumn *column, const CellLists *lists,
 /* True if each cell with the separator can be one number, such as 1,200 or 3,0. */
 static bool are_numbers(const ListColumn *column, const char *separator)
 {
-    for (guint row = 0; row < column->cells->len; row++) {
-        const char *cell = column->cells->pdata[row];
+    FOR_POINTERS (const char, cell, column->cells)
         if (cell && strpbrk(cell, separator) &&
             !g_regex_match_simple("^[0-9]+([, ][0-9]{3}|,0+)$", cell, G_REGEX_RAW, 0))
             return false;
-    }
     return true;
 }
 
 /* True for items such as 7, n7 and 10.0.0.7, which are no words of a longer name. */
 static bool are_ids(const ListColumn *column, const CellLists *lists)
 {
-    for (guint i = 0; i < lists->names->len; i++) {
-        const char *name = lists->names->pdata[i];
+    FOR_POINTERS (const char, name, lists->names)
         if (!g_ascii_isalnum(*name) || !strpbrk(name, G_CSET_DIGITS))
             return false;
-    }
     return !cells_have(column->owners, " ");
 }
 

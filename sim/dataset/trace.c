@@ -6,6 +6,7 @@
 
 #include "core/compare.h"
 #include "core/duration.h"
+#include "core/each.h"
 #include "core/file.h"
 #include "core/file_report.h"
 #include "core/spelling.h"
@@ -108,8 +109,7 @@ static double availability(const Trace *trace)
 {
     double length = fmax((double)(trace->last - trace->first), 1), uptime = 0;
     for (uint32_t v = 0; v < trace->nodes; v++) uptime += trace->up_first[v] * length;
-    for (guint i = 0; i < trace->changes->len; i++) {
-        const TraceChange *change = &g_array_index(trace->changes, TraceChange, i);
+    FOR_ITEMS (const TraceChange, change, trace->changes) {
         double remaining = length - (double)(change->time - trace->first);
         uptime += change->up ? remaining : -remaining;
     }
@@ -261,8 +261,7 @@ GArray *trace_absences(const Trace *trace, uint32_t node, const TraceWindow *win
 GArray *trace_cuts(const Trace *trace, const TraceWindow *window)
 {
     GArray *cuts = g_array_new(FALSE, FALSE, sizeof(TraceCut));
-    for (guint i = 0; i < trace->reaches->len; i++) {
-        const TraceReach *reach = &g_array_index(trace->reaches, TraceReach, i);
+    FOR_ITEMS (const TraceReach, reach, trace->reaches) {
         SimTime since = reach->time - trace->first - window->origin;
         SimTime time = replayed(window, since);
         if (window->length >= 0 && since > window->length && !reach->connected) continue;
@@ -283,10 +282,8 @@ GArray *trace_cuts(const Trace *trace, const TraceWindow *window)
 uint32_t trace_types(const Trace *trace)
 {
     uint32_t types = 0;
-    for (guint i = 0; i < trace->reaches->len; i++) {
-        const TraceReach *reach = &g_array_index(trace->reaches, TraceReach, i);
+    FOR_ITEMS (const TraceReach, reach, trace->reaches)
         types = MAX(types, MAX(reach->from, reach->to) + 1);
-    }
     return types;
 }
 

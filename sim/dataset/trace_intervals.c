@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "core/compare.h"
+#include "core/each.h"
 #include "dataset/trace_reader.h"
 
 typedef struct {
@@ -77,8 +78,7 @@ static void close_starts(GPtrArray *intervals, uint32_t nodes)
     g_autofree Limits *previous_ends = limits_new(nodes, TRACE_BEFORE);
     g_ptr_array_sort(intervals, by_end);
 
-    for (guint i = 0; i < intervals->len; i++) {
-        TraceInterval *interval = intervals->pdata[i];
+    FOR_POINTERS (TraceInterval, interval, intervals) {
         Limits *previous = &previous_ends[interval->node];
         if (interval->start == TRACE_BEFORE)
             interval->start = interval->up ? previous->of_uptime : previous->of_any;
@@ -92,8 +92,7 @@ void trace_close_intervals(const TraceDraft *draft, GArray *intervals)
     g_autoptr(GPtrArray) sorted = g_ptr_array_sized_new(intervals->len);
     bool lacks_end = false;
     bool lacks_start = false;
-    for (guint i = 0; i < intervals->len; i++) {
-        TraceInterval *interval = &g_array_index(intervals, TraceInterval, i);
+    FOR_ITEMS (TraceInterval, interval, intervals) {
         lacks_end |= interval->end == SIM_NEVER;
         lacks_start |= interval->start == TRACE_BEFORE;
         g_ptr_array_add(sorted, interval);
@@ -109,8 +108,7 @@ void trace_intervals(TraceDraft *draft, const GArray *intervals)
 {
     g_autofree NodeState *states = g_new0(NodeState, draft->trace->nodes + 1);
     g_autoptr(GArray) boundaries = g_array_new(FALSE, FALSE, sizeof(Boundary));
-    for (guint i = 0; i < intervals->len; i++) {
-        const TraceInterval *interval = &g_array_index(intervals, TraceInterval, i);
+    FOR_ITEMS (const TraceInterval, interval, intervals) {
         NodeState *state = &states[interval->node];
         state->has_uptimes |= interval->up;
 
@@ -124,8 +122,7 @@ void trace_intervals(TraceDraft *draft, const GArray *intervals)
     }
 
     g_array_sort(boundaries, compare_u64); /* stable, so an empty interval opens before it closes */
-    for (guint i = 0; i < boundaries->len; i++) {
-        const Boundary *boundary = &g_array_index(boundaries, Boundary, i);
+    FOR_ITEMS (const Boundary, boundary, boundaries) {
         NodeState *state = &states[boundary->node];
         if (boundary->opens)
             state->open[boundary->up]++;

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "core/compare.h"
+#include "core/each.h"
 #include "core/spelling.h"
 #include "core/table/split.h"
 #include "dataset/trace_reader.h"
@@ -185,8 +186,7 @@ static void add_events(List *list, GArray *events)
     g_autofree guint *open = g_new0(guint, list->draft->trace->nodes + 1);
     guint overlaps = 0;
     g_array_sort(events, compare_u64);
-    for (guint i = 0; i < events->len; i++) {
-        const Event *event = &g_array_index(events, Event, i);
+    FOR_ITEMS (const Event, event, events) {
         guint *faults = &open[event->node];
         if (event->up) *faults = event->paired && *faults ? *faults - 1 : 0;
         else if (event->paired) overlaps += (*faults)++ > 0;
@@ -520,8 +520,7 @@ static bool check_midnight_of_sessions(List *list, const GArray *sessions)
 {
     g_autoptr(GArray) starts = g_array_new(FALSE, FALSE, sizeof(Event));
     Event start = { 0 };
-    for (guint row = 0; row < sessions->len; row++) {
-        const TraceInterval *session = &g_array_index(sessions, TraceInterval, row);
+    FOR_ITEMS (const TraceInterval, session, sessions) {
         if (session->start != TRACE_BEFORE)
             start = (Event){ .time = session->start, .node = session->node };
         g_array_append_val(starts, start);

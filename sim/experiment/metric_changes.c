@@ -4,6 +4,7 @@
 #include <math.h>
 #include <string.h>
 
+#include "core/each.h"
 #include "failure/metric_names.h"
 #include "scenario/metrics.h"
 
@@ -43,14 +44,11 @@ static bool is_still_measured(const char *name)
 GArray *metric_changes_find(const RunResult *then, const RunResult *now)
 {
     g_autoptr(GHashTable) unmatched = g_hash_table_new(g_str_hash, g_str_equal);
-    for (guint i = 0; i < then->metrics->len; i++) {
-        MetricRow *row = &g_array_index(then->metrics, MetricRow, i);
+    FOR_ITEMS (MetricRow, row, then->metrics)
         g_hash_table_insert(unmatched, (gpointer)row->name, row);
-    }
 
     GArray *changes = g_array_new(FALSE, FALSE, sizeof(MetricChange));
-    for (guint i = 0; i < now->metrics->len; i++) {
-        const MetricRow *row = &g_array_index(now->metrics, MetricRow, i);
+    FOR_ITEMS (const MetricRow, row, now->metrics) {
         const MetricRow *old = g_hash_table_lookup(unmatched, row->name);
         if (old && !metric_is_of_effort(row->name))
             compare_rows(changes, old, row);
@@ -58,11 +56,9 @@ GArray *metric_changes_find(const RunResult *then, const RunResult *now)
     }
 
     /* A correction can withdraw a value. */
-    for (guint i = 0; i < then->metrics->len; i++) {
-        const MetricRow *old = &g_array_index(then->metrics, MetricRow, i);
+    FOR_ITEMS (const MetricRow, old, then->metrics)
         if (g_hash_table_contains(unmatched, old->name) && !isnan(old->value) && is_still_measured(old->name))
             g_array_append_vals(changes, &(MetricChange){ old->name, old->value, NAN, false }, 1);
-    }
     return changes;
 }
 

@@ -25,11 +25,9 @@ static GPtrArray *settings_of(const char *scenario, const char *set)
     for (guint i = 0; text && i < text->sections->len; i++) {
         const Section *section = text->sections->pdata[i];
         if (strcmp(section->kind, "plot") == 0 || strcmp(section->kind, "expect") == 0) continue;
-        for (guint e = 0; e < section->entries->len; e++) {
-            const Entry *entry = &g_array_index(section->entries, Entry, e);
+        FOR_ITEMS (const Entry, entry, section->entries)
             if (settings_change_runs(section->kind, entry->key))
                 g_ptr_array_add(found, g_strdup_printf("[%s] %s = %s", section->title, entry->key, entry->value));
-        }
     }
     g_auto(GStrv) lines = g_strsplit(set, "\n", -1);
     for (char **line = lines; *line; line++)

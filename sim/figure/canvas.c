@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "core/each.h"
 #include "figure/font.h"
 #include "report/format/table.h"
 
@@ -211,8 +212,7 @@ PlotSheet *canvas_sheet(const Canvas *canvas, double height)
     append(svg, "width=\"#mm\" height=\"#mm\" viewBox=\"0 0 # #\" font-family=\"" FONTS "\">\n",
            (double[]){ paper / CANVAS_MM, height * zoom / CANVAS_MM, paper / zoom, height });
     g_string_append(svg, "<rect width=\"100%\" height=\"100%\" fill=\"#ffffff\"/>\n");
-    for (guint i = 0; i < canvas->layers->len; i++) {
-        const Layer *layer = &g_array_index(canvas->layers, Layer, i);
+    FOR_ITEMS (const Layer, layer, canvas->layers) {
         if (layer->kind == NOTHING) continue;
         append_svg(svg, layer);
         g_autofree char *look = describe(layer, zoom);

@@ -4,6 +4,7 @@
  * A cell is one metric of a variant at a sweep point, for all nodes or one node set. */
 #include <string.h>
 
+#include "core/each.h"
 #include "figure/plot_roles.h"
 #include "report/format/layout.h"
 #include "report/stored/account.h"
@@ -180,8 +181,7 @@ guint plot_points_shown(const PlotRoles *roles)
     gsize points = samples->points->len;
     g_autofree bool *has_variant = g_new0(bool, samples->variants->len);
     g_autofree bool *has_row = g_new0(bool, samples->variants->len *points);
-    for (guint i = 0; i < roles->cells->len; i++) {
-        const PlotCell *cell = plot_cell(roles, i);
+    FOR_ITEMS (const PlotCell, cell, roles->cells) {
         has_variant[cell->row.variant] = true;
         has_row[cell->row.variant * points + sweep_original(samples, cell->row)] = true;
     }

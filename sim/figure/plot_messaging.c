@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "figure/plot_parts.h"
 
+#include "report/format/layout.h"
 #include "report/stored/account.h"
 #include "report/stored/headline.h"
 #include "report/stored/query.h"
@@ -88,8 +89,7 @@ void plot_choice_subscribers(GPtrArray *requests, Samples *samples)
     if (metrics->len < 2 || metrics->len > PLOT_MOST_CURVES)
         return;
 
-    g_ptr_array_add(metrics, NULL);
-    g_autofree char *list = g_strjoinv(", ", (char **)metrics->pdata);
+    g_autofree char *list = layout_join(metrics, ", ", ", ");
     int key = samples->points->len > 1 ? plot_default_x(samples, &(PlotAsk){ 0 }) : -1;
     PlotAsk *ask = key < 0 ? plot_choice_add(requests, name, plot_sections, ACCOUNT_PROCESSED, "variant")
                            : plot_choice_add(requests, name, plot_sweep, list, sweep_key(samples, (guint)key)->key);

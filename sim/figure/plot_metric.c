@@ -2,6 +2,7 @@
 /* Chooses the figures of `plot --metric`.  Each equals a [plot] section that sets only `y`. */
 #include <string.h>
 
+#include "core/each.h"
 #include "figure/plot_parts.h"
 #include "figure/plot_resolve.h"
 #include "report/stored/unmeasured.h"
@@ -38,11 +39,9 @@ static void add_figure(GPtrArray *requests, Samples *samples, const char *metric
 
 static void add_all(GPtrArray *requests, Samples *samples)
 {
-    for (guint m = 0; m < samples->metrics->len; m++) {
-        const char *metric = samples_metric(samples, m);
+    FOR_POINTERS (const char, metric, samples->metrics)
         if (samples_has_value(samples, metric) && !metric_is_of_machine(metric))
             add_figure(requests, samples, metric);
-    }
 }
 
 static void add_named(GPtrArray *requests, Samples *samples, const char *name)

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 
 #include "core/compare.h"
+#include "core/each.h"
 #include "graph/edges.h"
 #include "graph/layout.h"
 #include "figure/frame/axis.h"
@@ -44,10 +45,8 @@ PictureLink *plot_picture_link(const Picture *picture, NodeId a, NodeId b)
 Graph *plot_picture_graph(const Picture *picture)
 {
     Edges edges = { 0 };
-    for (guint i = 0; i < picture->links->len; i++) {
-        const PictureLink *link = &g_array_index(picture->links, PictureLink, i);
+    FOR_ITEMS (const PictureLink, link, picture->links)
         edges_add(&edges, link->a, link->b);
-    }
 
     for (guint i = 0; i < picture->nodes && !picture->links->len; i++)
         if (picture->node[i].sender != NODE_NONE) edges_add(&edges, i, picture->node[i].sender);

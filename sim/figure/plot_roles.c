@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "figure/plot_roles.h"
 #include "core/compare.h"
+#include "core/each.h"
 #include "failure/targets.h"
 #include "report/stored/sweep_domains.h"
 #include "report/stored/sweep_scope.h"
@@ -175,11 +176,9 @@ static bool has_value_at(const RoleAssignment *assignment, guint point)
 static GArray *points_with_values(const RoleAssignment *assignment)
 {
     GArray *points = g_array_new(FALSE, FALSE, sizeof(guint));
-    for (guint i = 0; i < assignment->points->len; i++) {
-        guint point = index_at(assignment->points, i);
-        if (has_value_at(assignment, point))
-            g_array_append_val(points, point);
-    }
+    FOR_ITEMS (const guint, point, assignment->points)
+        if (has_value_at(assignment, *point))
+            g_array_append_val(points, *point);
     return points->len ? points : g_array_append_vals(points, assignment->points->data, assignment->points->len);
 }
 
@@ -231,11 +230,10 @@ static int x_of_variant(const RoleAssignment *assignment, guint variant)
 static bool is_own_key(const RoleAssignment *assignment, guint key)
 {
     bool concerns_any = false;
-    for (guint v = 0; v < assignment->variants->len; v++) {
-        guint variant = index_at(assignment->variants, v);
-        if (!sweep_concerns_variant(assignment->samples, variant, key))
+    FOR_ITEMS (const guint, variant, assignment->variants) {
+        if (!sweep_concerns_variant(assignment->samples, *variant, key))
             continue;
-        if (x_of_variant(assignment, variant) >= 0)
+        if (x_of_variant(assignment, *variant) >= 0)
             return false;
         concerns_any = true;
     }
@@ -355,12 +353,10 @@ static void sort_worst_first(const RoleAssignment *assignment, const char *metri
     const SweepKey *key = sweep_key(assignment->samples, assignment->rules->x[0]);
     const MetricName *known = measure_find(metric);
     g_autofree double *harm = g_new0(double, key->count);
-    for (guint v = 0; v < assignment->variants->len; v++)
-        for (guint p = 0; p < assignment->points->len; p++) {
-            guint point = index_at(assignment->points, p);
-            double value =
-                samples_value(assignment->samples, (RowId){ index_at(assignment->variants, v), point }, metric);
-            harm[key->places[point]] += known && known->better == BETTER_HIGHER ? -value : value;
+    FOR_ITEMS (const guint, variant, assignment->variants)
+        FOR_ITEMS (const guint, point, assignment->points) {
+            double value = samples_value(assignment->samples, (RowId){ *variant, *point }, metric);
+            harm[key->places[*point]] += known && known->better == BETTER_HIGHER ? -value : value;
         }
 
     g_array_sort_with_data(assignment->points, by_harm, &(WorstFirstOrder){ key, harm });
@@ -654,12 +650,12 @@ static void make_cells(const RoleAssignment *assignment)
     g_autoptr(GHashTable) cells = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
     guint metric_count = MAX(g_strv_length(assignment->roles->metrics), 1);
 
-    for (guint v = 0; v < assignment->variants->len; v++) {
-        int own_axis = x_of_variant(assignment, index_at(assignment->variants, v));
-        int own_metric = only_metric_of(assignment, index_at(assignment->variants, v));
-        for (guint p = 0; p < assignment->points->len; p++)
+    FOR_ITEMS (const guint, variant, assignment->variants) {
+        int own_axis = x_of_variant(assignment, *variant);
+        int own_metric = only_metric_of(assignment, *variant);
+        FOR_ITEMS (const guint, point, assignment->points)
             for (guint i = 0; i < assignment->sets->len * metric_count; i++) {
-                PlotCell cell = { .row = { index_at(assignment->variants, v), index_at(assignment->points, p) },
+                PlotCell cell = { .row = { *variant, *point },
                                   .y = i % metric_count,
                                   .set = assignment->sets->pdata[i / metric_count] };
                 if (assignment->of_metrics == ROLE_FOLLOWS && cell.y != (guint)own_metric)

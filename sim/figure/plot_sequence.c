@@ -4,6 +4,7 @@
 
 #include "core/compare.h"
 #include "core/duration.h"
+#include "core/each.h"
 #include "figure/font.h"
 #include "figure/plot_parts.h"
 #include "figure/sequence/chart_place.h"
@@ -22,8 +23,7 @@ enum { NARROW = 2 };            /* greatest number of lifelines that fit one col
 static DurationUnit clock_of(const Chart *chart)
 {
     SimTime last = 0, least = INT64_MAX;
-    for (guint i = 0; i < chart->rows->len; i++) {
-        const ChartRow *row = chart_row(chart, i);
+    FOR_ITEMS (const ChartRow, row, chart->rows) {
         last = MAX(last, row->end);
         if (row->end > row->begin && !row->tail) least = MIN(least, row->end - row->begin);
     }
@@ -33,8 +33,8 @@ static DurationUnit clock_of(const Chart *chart)
 static double widest_time(const Chart *chart, const DurationUnit *clock)
 {
     double widest = 0;
-    for (guint i = 0; i < chart->rows->len; i++) {
-        g_autofree char *text = duration_in_unit(chart_row(chart, i)->end, clock);
+    FOR_ITEMS (const ChartRow, row, chart->rows) {
+        g_autofree char *text = duration_in_unit(row->end, clock);
         widest = fmax(widest, font_width(text, CHART_SMALL, false));
     }
     for (guint i = 0; i < chart->marks->len; i++) {
@@ -102,8 +102,7 @@ static void add_band(Canvas *canvas, double x, double y0, double y1)
 
 static void add_outages(Canvas *canvas, const ChartPlan *plan)
 {
-    for (guint i = 0; i < plan->chart->marks->len; i++) {
-        const ChartMark *outage = chart_mark(plan->chart, i);
+    FOR_ITEMS (const ChartMark, outage, plan->chart->marks) {
         if (outage->kind != CHART_OUTAGE) continue;
         double x = plan->x[outage->column], y0 = chart_plan_y(plan, outage->begin);
         double y1 = chart_plan_y(plan, outage->end);
@@ -131,8 +130,7 @@ static GArray *merged_bars(const ChartPlan *plan, guint column, guint kind)
 {
     const double least_height = 3, least_gap = 2;
     g_autoptr(GArray) bars = g_array_new(FALSE, FALSE, sizeof(Bar));
-    for (guint i = 0; i < plan->chart->marks->len; i++) {
-        const ChartMark *mark = chart_mark(plan->chart, i);
+    FOR_ITEMS (const ChartMark, mark, plan->chart->marks) {
         if (mark->kind != kind || mark->column != column)
             continue;
 
@@ -162,10 +160,9 @@ static void add_bars(Canvas *canvas, const ChartPlan *plan, guint kind, const ch
     for (guint column = 0; column < plan->chart->columns->len; column++) {
         double left = plan->x[column] - 3.5, right = plan->x[column] + 3.5;
         g_autoptr(GArray) bars = merged_bars(plan, column, kind);
-        for (guint i = 0; i < bars->len; i++) {
-            Bar bar = g_array_index(bars, Bar, i);
-            canvas_shape(canvas, (double[]){ left, bar.top, right, bar.top, right, bar.bottom, left, bar.bottom }, 4);
-        }
+        FOR_ITEMS (const Bar, bar, bars)
+            canvas_shape(canvas, (double[]){ left, bar->top, right, bar->top, right, bar->bottom, left, bar->bottom },
+                         4);
     }
 }
 
@@ -233,8 +230,7 @@ static void add_rows(Canvas *canvas, const ChartPlan *plan)
         if (row->tail) add_box(canvas, plan, row);
         else if (row->from != row->to) add_arrow(canvas, row, plan->arrows[i]);
     }
-    for (guint i = 0; i < plan->texts->len; i++) {
-        const ChartText *text = &g_array_index(plan->texts, ChartText, i);
+    FOR_ITEMS (const ChartText, text, plan->texts) {
         double x = text->font.anchor == CANVAS_CENTER ? (text->left + text->right) / 2 : text->left;
         if (text->text) canvas_text(canvas, x, text->base, &text->font, text->text);
     }
@@ -247,8 +243,7 @@ static GString *key_of(const ChartPlan *plan, const char *run)
     g_string_printf(key, "The messages of %s.  Each vertical line is a node, and each arrow a message.  Time runs "
                     "downwards, not to scale.", run);
     bool has_loss = false, has_discard = false, has_tcp = false;
-    for (guint i = 0; i < plan->chart->rows->len; i++) {
-        const ChartRow *row = chart_row(plan->chart, i);
+    FOR_ITEMS (const ChartRow, row, plan->chart->rows) {
         has_loss |= row->fate == CHART_LOST && !row->tail && row->from != row->to;
         has_discard |= row->discarded > 0;
         has_tcp |= row->is_tcp;
@@ -294,10 +289,8 @@ static double gap_for_box(const ChartRow *box)
 static double needed_width(const Chart *chart)
 {
     double gap = 0, first = 0;
-    for (guint i = 0; i < chart->rows->len; i++) {
-        const ChartRow *row = chart_row(chart, i);
+    FOR_ITEMS (const ChartRow, row, chart->rows)
         gap = fmax(gap, row->tail ? gap_for_box(row) : font_width(row->text, CHART_SMALL, true) + 12);
-    }
     for (guint i = 0; i < chart->columns->len; i++) {
         const GPtrArray *names = chart_column_at(chart, i)->names;
         if (names->len) gap = fmax(gap, font_width(names->pdata[0], BIG, true) + 6);

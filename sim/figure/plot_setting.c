@@ -3,6 +3,7 @@
 
 #include <math.h>
 
+#include "core/each.h"
 #include "experiment/database/blocks.h"
 #include "report/stored/settings.h"
 #include "scenario/metrics.h"
@@ -91,11 +92,9 @@ void plot_keep_recorded(Samples *samples, GArray *points, const char *table)
     g_autoptr(sqlite3_stmt) rows = query_new(samples, sql, "");
     while (query_next(samples, rows)) g_hash_table_add(recorded, g_strdup(query_text(rows, 0)));
     guint kept = 0;
-    for (guint i = 0; i < points->len; i++) {
-        guint point = g_array_index(points, guint, i);
-        if (g_hash_table_contains(recorded, samples_point(samples, point)))
-            g_array_index(points, guint, kept++) = point;
-    }
+    FOR_ITEMS (const guint, point, points)
+        if (g_hash_table_contains(recorded, samples_point(samples, *point)))
+            g_array_index(points, guint, kept++) = *point;
     if (kept) g_array_set_size(points, kept);
 }
 

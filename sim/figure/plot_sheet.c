@@ -90,9 +90,16 @@ static void append_number(GString *out, double number)
     g_string_append(out, isnan(number) ? "NaN" : text);
 }
 
+void plot_sheet_end_block(PlotSheet *sheet)
+{
+    if (sheet->block_empty)
+        g_string_append(sheet->data, "NaN\n");
+    sheet->block_empty = false;
+}
+
 void plot_sheet_block(PlotSheet *sheet)
 {
-    if (sheet->block_empty) g_string_append(sheet->data, "NaN\n");      /* gnuplot does not count an empty block */
+    plot_sheet_end_block(sheet);
     g_string_append(sheet->data, "\n\n");
     sheet->block_empty = true;
     sheet->blocks++;

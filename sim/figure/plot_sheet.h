@@ -67,6 +67,9 @@ PlotSheet *plot_sheet_continue(PlotSheet *sheet);
 /* Starts the next block of data, such as the next curve. */
 void plot_sheet_block(PlotSheet *sheet);
 
+/* Gives the last block a row without a value if it is empty, because gnuplot does not count an empty block. */
+void plot_sheet_end_block(PlotSheet *sheet);
+
 /* Adds a row.  Each letter of `kinds` gives the type of one value: s (const char *) or n (double). */
 void plot_sheet_row(PlotSheet *sheet, const char *kinds, ...);
 

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "core/each.h"
 #include "graph/analyse.h"
 #include "graph/edges.h"
 #include "graph/numbers.h"
@@ -21,8 +22,7 @@ static Graph *graph_part(const Graph *graph, const NodeId *number, uint32_t node
 static void columns_part(const Topology *from, const GArray *kept, Topology *to)
 {
     const uint32_t *places = (const uint32_t *)(const void *)kept->data, count = kept->len;
-    for (guint c = 0; c < from->columns->len; c++) {
-        const LinkColumn *old = from->columns->pdata[c];
+    FOR_POINTERS (const LinkColumn, old, from->columns) {
         LinkColumn *new = g_new0(LinkColumn, 1);
         new->name = g_strdup(old->name);
         if (old->values) new->values = g_new(double, count + 1);

@@ -3,6 +3,8 @@
 
 #include <string.h>
 
+#include "core/each.h"
+
 static void column_free(gpointer data)
 {
     LinkColumn *column = data;
@@ -71,9 +73,7 @@ void topology_add_tree(Topology *topology, NodeId *parents)
 
 const LinkColumn *topology_column(const Topology *topology, const char *name)
 {
-    for (guint i = 0; i < topology->columns->len; i++) {
-        const LinkColumn *column = topology->columns->pdata[i];
+    FOR_POINTERS (const LinkColumn, column, topology->columns)
         if (strcmp(column->name, name) == 0) return column;
-    }
     return NULL;
 }

@@ -2,6 +2,7 @@
 /* Reads measured latencies from a matrix or a list of pairs.  Each node gets one row of the matrix. */
 #include <math.h>
 
+#include "core/each.h"
 #include "core/file.h"
 #include "core/memory.h"
 #include "core/phrase.h"
@@ -116,8 +117,7 @@ static void note_weights(const Config *config, const char *note)
 static bool weights_match(Config *config, const GArray *rows, const Keys *keys)
 {
     g_autoptr(GHashTable) by_name = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
-    for (guint i = 0; i < rows->len; i++) {
-        Weighted *row = &g_array_index(rows, Weighted, i);
+    FOR_ITEMS (Weighted, row, rows) {
         if (g_hash_table_insert(by_name, name_folded(row->name), row)) continue;
         keys_fault(keys, "latency", "%s:%u: the place '%s' is repeated; remove one row", config->weights, row->line,
                    row->name);

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "core/each.h"
 #include "core/spelling.h"
 #include "core/table/json.h"
 #include "core/table/literal.h"
@@ -280,8 +281,7 @@ static void add_cell(ListReader *reader, const char *cell)
 static GHashTable *find_first_words(const ListColumn *column, const char *separators)
 {
     GHashTable *words = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
-    for (guint row = 0; row < column->owners->len; row++) {
-        const char *owner = column->owners->pdata[row];
+    FOR_POINTERS (const char, owner, column->owners) {
         const char *end = literal_end(owner, separators);
         if (*end)
             g_hash_table_add(words, trimmed(owner, end));

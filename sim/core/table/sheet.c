@@ -2,6 +2,7 @@
 /* Finds the table in the lines of a file: leaves out titles, remarks, and empty rows and columns. */
 #include <string.h>
 
+#include "core/each.h"
 #include "core/file.h"
 #include "core/formatted.h"
 #include "core/spelling.h"
@@ -211,8 +212,7 @@ static void store_cells(Sheet *table, const GPtrArray *cells)
 {
     GString *data = g_string_new_len("", 1);
     g_autoptr(GHashTable) offsets = g_hash_table_new(NULL, NULL);
-    for (guint i = 0; i < cells->len; i++) {
-        char *cell = cells->pdata[i];
+    FOR_POINTERS (char, cell, cells) {
         guint32 offset = GPOINTER_TO_UINT(g_hash_table_lookup(offsets, cell));
         if (cell && !offset) {
             if (!*cell)

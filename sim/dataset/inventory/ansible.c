@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "dataset/inventory/ansible.h"
+#include "core/each.h"
 #include "dataset/inventory/host_range.h"
 
 enum { MAX_DEPTH = 100 }; /* of groups; the searches are recursive */
@@ -105,18 +106,14 @@ static void settle_ungrouped(Ansible *ansible)
 {
     GArray *listings = ansible->inventory->listings;
     g_autoptr(GHashTable) grouped = g_hash_table_new(g_str_hash, g_str_equal);
-    for (guint i = 0; i < listings->len; i++) {
-        const Listing *listing = &g_array_index(listings, Listing, i);
+    FOR_ITEMS (const Listing, listing, listings)
         if (listing->scope->title)
             g_hash_table_add(grouped, (char *)listing->label);
-    }
 
     Scope *ungrouped = ansible_group(ansible, "ungrouped");
-    for (guint i = 0; i < listings->len; i++) {
-        Listing *listing = &g_array_index(listings, Listing, i);
+    FOR_ITEMS (Listing, listing, listings)
         if (!listing->scope->title)
             listing->scope = g_hash_table_contains(grouped, listing->label) ? ansible->all : ungrouped;
-    }
 }
 
 /* Sets the depth to the length of the longest path from `all`, plus 1.  A cycle exceeds every limit. */
@@ -145,8 +142,7 @@ bool ansible_rank_groups(Ansible *ansible)
     settle_ungrouped(ansible);
 
     const GPtrArray *groups = ansible->inventory->scopes;
-    for (guint g = 0; g < groups->len; g++) {
-        Scope *group = groups->pdata[g];
+    FOR_POINTERS (Scope, group, groups) {
         if (!set_depth(ansible, group, 0))
             return false;
 
@@ -180,11 +176,9 @@ static void keep_selected(HostInventory *inventory, Selection *selection)
 {
     GArray *listings = inventory->listings;
     g_autoptr(GHashTable) hosts = g_hash_table_new(g_str_hash, g_str_equal);
-    for (guint i = 0; i < listings->len; i++) {
-        const Listing *listing = &g_array_index(listings, Listing, i);
+    FOR_ITEMS (const Listing, listing, listings)
         if (is_selected(listing->scope, selection))
             g_hash_table_add(hosts, (char *)listing->label);
-    }
 
     guint kept = 0;
     for (guint i = 0; i < listings->len; i++)

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "core/compare.h"
+#include "core/each.h"
 #include "core/spelling.h"
 #include "dataset/inventory/host_range.h"
 #include "dataset/inventory/inventory_private.h"
@@ -213,8 +214,7 @@ static bool make_rows(Builder *builder)
         builder->inventory->origin->is_labelled |= g_array_index(listings, Listing, i).label != NULL;
 
     g_autoptr(GHashTable) known = g_hash_table_new(g_str_hash, g_str_equal);
-    for (guint i = 0; i < listings->len; i++) {
-        const Listing *listing = &g_array_index(listings, Listing, i);
+    FOR_ITEMS (const Listing, listing, listings) {
         if (listing->label && !check_label(builder->inventory, listing))
             return false;
 
@@ -278,8 +278,7 @@ static void prepare_scope(Builder *builder, const Scope *scope, GHashTable *fami
 static void reach(Builder *builder, const GPtrArray *scopes)
 {
     builder->budget -= MIN(builder->budget, scopes->len);
-    for (guint i = 0; i < scopes->len; i++) {
-        Scope *scope = scopes->pdata[i];
+    FOR_POINTERS (Scope, scope, scopes) {
         if (builder->states[scope->index].visit == builder->visit)
             continue;
         builder->states[scope->index].visit = builder->visit;
@@ -416,8 +415,7 @@ static void add_own_columns(Builder *builder)
     if (origin->is_labelled)
         add_column(builder, "name", "name");
 
-    for (guint i = 0; i < builder->fields->len; i++) {
-        Field *field = builder->fields->pdata[i];
+    FOR_POINTERS (Field, field, builder->fields) {
         if (!field->is_own)
             continue;
         const char *title = origin->is_labelled && strcmp(field->key, "name") == 0 ? "own name" : field->key;
@@ -428,16 +426,14 @@ static void add_own_columns(Builder *builder)
 
 static void add_group_columns(Builder *builder, guint max_width)
 {
-    for (guint i = 0; i < builder->families->len; i++) {
-        Family *family = builder->families->pdata[i];
+    FOR_POINTERS (Family, family, builder->families) {
         g_autofree char *path = g_strconcat("outer.", family->title, NULL);
         if (!family->is_ambiguous)
             family->column = add_derived(builder, family->title, path, max_width);
     }
 
     g_ptr_array_sort(builder->groups, by_size);
-    for (guint i = 0; i < builder->groups->len; i++) {
-        Group *group = builder->groups->pdata[i];
+    FOR_POINTERS (Group, group, builder->groups) {
         if (!group->family->overlaps)
             continue;
         g_autofree char *path = g_strconcat(group->family->title, ".", group->name, NULL);
@@ -471,8 +467,7 @@ static void add_field_columns(Builder *builder, guint max_width)
     g_autoptr(GHashTable) first = g_hash_table_new(g_str_hash, g_str_equal);
     g_autoptr(GHashTable) tied = g_hash_table_new(g_str_hash, g_str_equal);
     g_ptr_array_sort(builder->fields, by_depth);
-    for (guint i = 0; i < builder->fields->len; i++) {
-        Field *field = builder->fields->pdata[i];
+    FOR_POINTERS (Field, field, builder->fields) {
         if (!field->has_cells || field->is_own)
             continue;
 
@@ -484,17 +479,13 @@ static void add_field_columns(Builder *builder, guint max_width)
         g_ptr_array_add(fields, field);
     }
 
-    for (guint i = 0; i < fields->len; i++) {
-        Field *field = fields->pdata[i];
+    FOR_POINTERS (Field, field, fields)
         add_field_column(builder, field, g_hash_table_contains(tied, field->key), max_width);
-    }
 
     /* Nested lists come last, so that they take the title of no scalar. */
-    for (guint i = 0; i < builder->fields->len; i++) {
-        Field *field = builder->fields->pdata[i];
+    FOR_POINTERS (Field, field, builder->fields)
         if (field->has_lists && !field->has_cells)
             add_field_column(builder, field, false, max_width);
-    }
 }
 
 /* ---- the table ---- */
@@ -516,8 +507,7 @@ static void put(const char **out, guint column, const char *text)
 
 static void put_cells(const Builder *builder, const char **out, const GArray *cells)
 {
-    for (guint i = 0; i < cells->len; i++) {
-        const Cell *cell = &g_array_index(cells, Cell, i);
+    FOR_ITEMS (const Cell, cell, cells) {
         const GArray *replaced = builder->inventory->is_ansible ? cell->field->nested : NULL;
         for (guint k = 0; replaced && k < replaced->len; k++)
             put(out, g_array_index(replaced, guint, k), NULL);

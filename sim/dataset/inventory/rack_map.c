@@ -2,6 +2,7 @@
 /* Rack maps: the cassandra-topology.properties of Cassandra, and the topology.conf of Slurm. */
 #include <string.h>
 
+#include "core/each.h"
 #include "core/spelling.h"
 #include "dataset/inventory/host_range.h"
 #include "dataset/inventory/inventory_private.h"
@@ -292,8 +293,7 @@ static bool read_slurm(RackMap *map)
             return false;
     }
 
-    for (guint i = 0; i < children->len; i++) {
-        const char *child = children->pdata[i];
+    FOR_POINTERS (const char, child, children) {
         text->line = GPOINTER_TO_UINT(g_hash_table_lookup(switches, g_hash_table_lookup(parent_of, child)));
         if (!g_hash_table_contains(switches, child))
             return inventory_fault(map->inventory, "unknown switch '%s'; correct the name, or add its line", child);

@@ -9,6 +9,7 @@
  * Any other document is refused, and the message lists the candidates. */
 #include <string.h>
 
+#include "core/each.h"
 #include "dataset/inventory/outline.h"
 
 #define HOST_KEYS "hosts|nodes|servers|machines"
@@ -56,8 +57,7 @@ static char *offer(const GPtrArray *places)
 {
     g_autoptr(GPtrArray) keys = g_ptr_array_new();
     g_autoptr(GHashTable) counts = g_hash_table_new(g_str_hash, g_str_equal);
-    for (guint i = 0; i < places->len; i++) {
-        const JsonPlace *place = places->pdata[i];
+    FOR_POINTERS (const JsonPlace, place, places) {
         char *key = (char *)place_key(place);
         guint count = GPOINTER_TO_UINT(g_hash_table_lookup(counts, key));
         if (g_hash_table_insert(counts, key, GUINT_TO_POINTER(count + place->count)))
@@ -65,11 +65,9 @@ static char *offer(const GPtrArray *places)
     }
 
     g_autoptr(GPtrArray) entries = g_ptr_array_new_with_free_func(g_free);
-    for (guint i = 0; i < keys->len; i++) {
-        const char *key = keys->pdata[i];
+    FOR_POINTERS (const char, key, keys)
         g_ptr_array_add(entries, g_strdup_printf("'%s' (%s%u)", key, strcmp(key, TOP_KEY) ? "" : "the top level, ",
                                                  GPOINTER_TO_UINT(g_hash_table_lookup(counts, key))));
-    }
 
     g_autofree char *list = texts_listed(entries, CANDIDATES_SHOWN);
     if (keys->len == 1)
@@ -176,8 +174,7 @@ static GPtrArray *inner_candidates(HostInventory *inventory, JsonPlace *table)
     g_autoptr(GHashTable) failed = g_hash_table_new(g_str_hash, g_str_equal);
     if (found->len)
         (void)place_add_names(inventory, table, outer, NULL);
-    for (guint i = 0; i < found->len; i++) {
-        const JsonPlace *place = found->pdata[i];
+    FOR_POINTERS (const JsonPlace, place, found) {
         char *key = place->parent == table ? "" : (char *)place->key;
         if (!g_hash_table_contains(names, key))
             g_hash_table_insert(names, key, g_hash_table_new(g_str_hash, g_str_equal));
@@ -186,12 +183,10 @@ static GPtrArray *inner_candidates(HostInventory *inventory, JsonPlace *table)
     }
 
     GPtrArray *candidates = g_ptr_array_new();
-    for (guint i = 0; i < found->len; i++) {
-        JsonPlace *place = found->pdata[i];
+    FOR_POINTERS (JsonPlace, place, found)
         if (key_is_among(place->key, HOST_KEYS) ||
             !g_hash_table_contains(failed, place->parent == table ? "" : place->key))
             g_ptr_array_add(candidates, place);
-    }
     return candidates;
 }
 
@@ -263,11 +258,9 @@ static RowCounts count_rows(const JsonPlace *table, const GPtrArray *inner)
 static bool share_names(HostInventory *inventory, const GPtrArray *places)
 {
     g_autoptr(GHashTable) names = g_hash_table_new(g_str_hash, g_str_equal);
-    for (guint i = 0; i < places->len; i++) {
-        const JsonPlace *place = places->pdata[i];
+    FOR_POINTERS (const JsonPlace, place, places)
         if (place->form == FORM_NAMES && !place_add_names(inventory, place, names, NULL))
             return true;
-    }
     return false;
 }
 
@@ -516,11 +509,9 @@ static bool check_entries(HostInventory *inventory, JsonPlace *place, GPtrArray 
     g_autoptr(GPtrArray) inner = inner_candidates(inventory, place);
     RowCounts counts = count_rows(place, inner);
     bool are_groups = counts.groups == place->count && !key_is_among(place->key, "hosts");
-    for (guint i = 0; i < inner->len; i++) {
-        JsonPlace *candidate = inner->pdata[i];
+    FOR_POINTERS (JsonPlace, candidate, inner)
         if (are_groups || counts.groups == place->count || key_is_among(candidate->key, HOST_KEYS "|" MEMBER_KEYS))
             g_ptr_array_add(others, candidate);
-    }
     return !are_groups || (place->count == 1 && ((JsonPlace *)inner->pdata[0])->parent != place + 1);
 }
 
@@ -537,8 +528,7 @@ static bool take_keyed(const Search *search, GPtrArray *found)
     }
 
     g_autoptr(GPtrArray) others = g_ptr_array_new();
-    for (guint i = 0; i < found->len; i++) {
-        JsonPlace *place = found->pdata[i];
+    FOR_POINTERS (JsonPlace, place, found) {
         bool is_same = g_ascii_strcasecmp(place->key, first->key) == 0;
         if (!is_same && place->depth == first->depth)
             return refuse(search, "several lists found", found);

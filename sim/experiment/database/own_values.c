@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "core/each.h"
 #include "experiment/database/additions.h"
 #include "experiment/database/schema.h"
 
@@ -63,8 +64,7 @@ OwnValues *own_values_find(sqlite3 *db)
     values->columns = g_array_new(FALSE, FALSE, sizeof(FilledColumn));
     g_array_set_clear_func(values->columns, filled_column_clear);
 
-    for (guint i = 0; i < values->additions->len; i++) {
-        const Addition *addition = values->additions->pdata[i];
+    FOR_POINTERS (const Addition, addition, values->additions) {
         const char *table = table_of(addition->table);
         if (addition->kind != ADDED_COLUMN || !table || g_str_equal(table, "percentile")) /* no run replaces its rows */
             continue;
@@ -88,8 +88,7 @@ void own_values_free(OwnValues *values)
 GPtrArray *own_values_take(OwnValues *values, const char *table, const char *key)
 {
     GPtrArray *descriptions = g_ptr_array_new_with_free_func(g_free);
-    for (guint i = 0; i < values->columns->len; i++) {
-        const FilledColumn *filled = &g_array_index(values->columns, FilledColumn, i);
+    FOR_ITEMS (const FilledColumn, filled, values->columns) {
         bool is_affected =
             table ? strcmp(table, filled->table) == 0 : g_strv_contains(schema_run_tables, filled->table);
         if (!is_affected || !g_hash_table_contains(filled->keys, key))

@@ -184,8 +184,7 @@ static bool has_all_rows(const Archive *archive, const char *directory)
  * of the same name.  Exports do not count. */
 static bool has_outputs(const char *directory, const char *results, const GArray *outputs, bool may_lack)
 {
-    for (guint i = 0; i < outputs->len; i++) {
-        const StoredOutput *output = &g_array_index(outputs, StoredOutput, i);
+    FOR_ITEMS (const StoredOutput, output, outputs) {
         g_autofree char *from = g_build_filename(results, output->name, NULL);
         g_autofree char *to = g_build_filename(directory, output->name, NULL);
         bool counts = output->kind != OUTPUT_EXPORT && (!may_lack || g_file_test(to, G_FILE_TEST_EXISTS));

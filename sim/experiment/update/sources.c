@@ -57,8 +57,7 @@ G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(Search, search_clear)
 static GArray *new_runs(const Search *search, const GArray *runs)
 {
     GArray *found = g_array_new(FALSE, FALSE, sizeof(ReusedRun));
-    for (guint i = 0; i < runs->len; i++) {
-        const ReusedRun *run = &g_array_index(runs, ReusedRun, i);
+    FOR_ITEMS (const ReusedRun, run, runs) {
         bool is_needed = numbering_run(search->plan, run->planned, &(uint64_t){ 0 });
         if (is_needed && !g_hash_table_contains(search->planned, &run->planned))
             g_array_append_vals(found, run, 1);
@@ -68,8 +67,7 @@ static GArray *new_runs(const Search *search, const GArray *runs)
 
 static void add_source(Search *search, sqlite3 *db, const char *directory, GArray *runs)
 {
-    for (guint i = 0; i < runs->len; i++) {
-        const ReusedRun *run = &g_array_index(runs, ReusedRun, i);
+    FOR_ITEMS (const ReusedRun, run, runs) {
         g_hash_table_add(search->planned, g_memdup2(&run->planned, sizeof run->planned));
         search->row_runs[(run->planned - 1) % numbering_groups(search->plan)]++;
         search->sources->needed++;
@@ -171,8 +169,7 @@ bool run_sources_copy(const RunSources *sources, const Plan *plan, const char *p
                       GError **error)
 {
     g_autofree char *text_inputs = NULL;
-    for (guint i = 0; i < sources->list->len; i++) {
-        const RunSource *source = sources->list->pdata[i];
+    FOR_POINTERS (const RunSource, source, sources->list) {
         g_autofree char *file = source->directory ? database_path(source->directory) : g_strdup(present);
         if (!reusable_copy(source->runs, plan, file, db, path, error))
             return false;

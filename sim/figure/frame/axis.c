@@ -5,6 +5,7 @@
 #include <math.h>
 #include <string.h>
 
+#include "core/each.h"
 #include "figure/frame/frame.h"
 #include "report/stored/query.h"
 
@@ -424,8 +425,7 @@ static bool key_ticks(GArray *ticks, const PlotAxis *axis, double length, bool h
 static void abbreviate(GArray *ticks)
 {
     static const char prefixes[] = "kMGT";
-    for (guint i = 0; i < ticks->len; i++) {
-        AxisTick *tick = tick_at(ticks, i);
+    FOR_ITEMS (AxisTick, tick, ticks) {
         double value = tick->at;
         for (const char *prefix = prefixes; *prefix && value >= 999.5 && fmod(round(value), 1000) == 0; prefix++) {
             value /= 1000;

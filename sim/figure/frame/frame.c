@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "figure/frame/frame.h"
 
+#include "core/each.h"
 #include "figure/font.h"
 #include "report/format/table.h"
 
@@ -235,10 +236,8 @@ void frame_guide(PlotSheet *sheet, const FrameBox *box, const PlotAxis *axis, co
 
 void frame_guides(PlotSheet *sheet, const FrameBox *box, const PlotAxis *x, const PlotAxis *y, const GArray *guides)
 {
-    for (guint i = 0; i < guides->len; i++) {
-        const FrameGuide *guide = &g_array_index(guides, FrameGuide, i);
+    FOR_ITEMS (const FrameGuide, guide, guides)
         frame_guide(sheet, box, guide->vertical ? x : y, guide);
-    }
 }
 
 void frame_block(PlotSheet *sheet, int look, bool hollow)
@@ -271,18 +270,14 @@ void frame_axis(PlotSheet *sheet, char name, const PlotAxis *axis, const GArray 
 
 void frame_x_ticks(PlotSheet *sheet, const FrameBox *box, const PlotAxis *axis, const GArray *ticks)
 {
-    for (guint i = 0; i < ticks->len; i++) {
-        const AxisTick *tick = &g_array_index(ticks, AxisTick, i);
+    FOR_ITEMS (const AxisTick, tick, ticks)
         frame_word(sheet, frame_x(box, axis, tick->at), box->top + box->height + X_TICK_OFFSET, FRAME_CENTER,
                    FRAME_SOFT, tick->text);
-    }
 }
 
 void frame_y_ticks(PlotSheet *sheet, const FrameBox *box, const PlotAxis *axis, const GArray *ticks)
 {
-    for (guint i = 0; i < ticks->len; i++) {
-        const AxisTick *tick = &g_array_index(ticks, AxisTick, i);
+    FOR_ITEMS (const AxisTick, tick, ticks)
         frame_word(sheet, box->left - FRAME_TICK_GAP, frame_y(box, axis, tick->at), FRAME_RIGHT, FRAME_SOFT,
                    tick->text);
-    }
 }

@@ -2,6 +2,7 @@
 #include "figure/frame/grid.h"
 
 #include "core/compare.h"
+#include "core/each.h"
 
 #define WIDTH_MIN 19.0          /* least width of a panel, mm */
 #define ALIGNED 11.5            /* least room for the numbers left of aligned panels, mm */
@@ -52,11 +53,6 @@ typedef struct {
     const char *text;
     int colour;
 } Annotation;
-
-static const FrameGuide *guide_at(const Grid *grid, guint i)
-{
-    return &g_array_index(grid->guides, FrameGuide, i);
-}
 
 static const GridPanel *panel_at(const Grid *grid, guint i)
 {
@@ -122,9 +118,10 @@ static void choose_ends(GridLayout *layout)
         FrameName name = with_arrow(grid, g_array_index(grid->names, FrameName, i));
         g_array_append_val(layout->ends, name);
     }
-    for (guint i = 0; layout->guides_at_ends && i < grid->guides->len; i++)
-        for (guint panel = grid->column ? 0 : last; panel <= last && !guide_at(grid, i)->vertical; panel++) {
-            FrameName name = { guide_at(grid, i)->text, FRAME_INK, guide_at(grid, i)->at, panel };
+    FOR_ITEMS (const FrameGuide, guide, grid->guides)
+        for (guint panel = grid->column ? 0 : last; layout->guides_at_ends && panel <= last && !guide->vertical;
+             panel++) {
+            FrameName name = { guide->text, FRAME_INK, guide->at, panel };
             g_array_append_val(layout->ends, name);
         }
 }
@@ -133,11 +130,9 @@ static void choose_ends(GridLayout *layout)
 static GArray *ends_of(const GridLayout *layout, guint panel)
 {
     GArray *names = g_array_new(FALSE, FALSE, sizeof(FrameName));
-    for (guint i = 0; i < layout->ends->len; i++) {
-        const FrameName *name = &g_array_index(layout->ends, FrameName, i);
+    FOR_ITEMS (const FrameName, name, layout->ends)
         if (name->panel == panel && !isnan(name->end))
             g_array_append_vals(names, name, 1);
-    }
     return names;
 }
 
@@ -185,10 +180,9 @@ static GArray *annotations_of(const Grid *grid)
                             &(Annotation){ (failure->from + failure->until) / 2, failure->text, FRAME_DOWN }, 1);
     }
 
-    for (guint i = 0; i < grid->guides->len; i++)
-        if (guide_at(grid, i)->vertical)
-            g_array_append_vals(annotations, &(Annotation){ guide_at(grid, i)->at, guide_at(grid, i)->text, FRAME_INK },
-                                1);
+    FOR_ITEMS (const FrameGuide, guide, grid->guides)
+        if (guide->vertical)
+            g_array_append_vals(annotations, &(Annotation){ guide->at, guide->text, FRAME_INK }, 1);
 
     g_array_sort(annotations, compare_doubles); /* by `at`, the first member */
     return annotations;
@@ -201,8 +195,7 @@ static bool write_annotations(const GridLayout *layout, const GArray *annotation
     const Grid *grid = layout->grid;
     const char *title = panel_at(grid, 0)->title;
     double taken = layout->left + (*title ? frame_width(title) : -ANNOTATION_GAP);
-    for (guint i = 0; i < annotations->len; i++) {
-        const Annotation *annotation = &g_array_index(annotations, Annotation, i);
+    FOR_ITEMS (const Annotation, annotation, annotations) {
         double half = frame_width(annotation->text) / 2, share = axis_share(grid->x, annotation->at);
         double last = layout->left + layout->width + (layout->ends->len ? OVERHANG_AT_LABELS : OVERHANG) - half;
         double middle = fmin(fmax(layout->left + share * layout->width, layout->left + half), last);
@@ -223,8 +216,7 @@ static double write_legend(const GridLayout *layout, double top, bool annotated)
     g_autoptr(GArray) names = g_array_new(FALSE, FALSE, sizeof(FrameName));
     if (!layout->at_ends)
         g_array_append_vals(names, grid->names->data, grid->names->len);
-    for (guint i = 0; i < grid->guides->len; i++) {
-        const FrameGuide *guide = guide_at(grid, i);
+    FOR_ITEMS (const FrameGuide, guide, grid->guides) {
         FrameName name = { .text = guide->text, .look = guide->floor ? FRAME_SOFT : FRAME_DASHED };
         if (guide->vertical ? !annotated : !layout->guides_at_ends && !grid->named_points)
             g_array_append_val(names, name);
@@ -279,10 +271,8 @@ static double write_head(const GridLayout *layout)
 static void write_ends(const GridLayout *layout, GArray *names, const FrameBox *box)
 {
     bool need_samples = ends_meet(layout->grid, names);
-    for (guint i = 0; i < names->len; i++) {
-        FrameName *name = &g_array_index(names, FrameName, i);
+    FOR_ITEMS (FrameName, name, names)
         name->end = box->top + box->height * (1 - CLAMP(axis_share(layout->grid->y, name->end), 0, 1));
-    }
     if (names->len)
         frame_ends(layout->sheet, names, box, need_samples);
 }

@@ -3,6 +3,8 @@
 
 #include <string.h>
 
+#include "core/each.h"
+
 #define MARK_GAP 1.2   /* distance from the middle of a mark to its name */
 #define HALF_TEXT 1.45 /* half the height of a name */
 #define PADDING 0.3    /* kept free around lines, and beside names */
@@ -87,11 +89,9 @@ static bool is_free(const LabelPlacer *placer, const Area *area, const char *nam
         if (touch(area, &g_array_index(placer->names, Area, i)))
             return false;
 
-    for (guint i = 0; i < placer->marks->len; i++) {
-        const Mark *mark = &g_array_index(placer->marks, Mark, i);
+    FOR_ITEMS (const Mark, mark, placer->marks)
         if (touch(name && strcmp(mark->name, name) != 0 ? &wider : area, &mark->area))
             return false;
-    }
 
     for (guint i = 0; i < placer->lines->len; i++)
         if (crosses(area, &g_array_index(placer->lines, Line, i)))

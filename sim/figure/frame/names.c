@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Writes the names of curves: at their ends, or as a legend. */
+#include "core/compare.h"
+#include "core/each.h"
 #include "figure/frame/frame.h"
 
 #define SAMPLE 7.5          /* length of the line in a legend */
@@ -44,8 +46,7 @@ double frame_legend(PlotSheet *sheet, const GArray *names, double top, bool line
 
     /* Names that need several lines stand in columns. */
     double text = fmin(widest_of(names), room - around), x = 0, y = 0, high = 0;
-    for (guint i = 0; i < names->len; i++) {
-        const FrameName *name = name_at(names, i);
+    FOR_ITEMS (const FrameName, name, names) {
         double width = around + (all <= room ? frame_width(name->text) : text);
         if (x > 0 && x + width > room + 1e-6) {
             x = 0;
@@ -110,8 +111,7 @@ double frame_ends_height(const PlotSheet *sheet, const GArray *names)
 
 static int by_end(gconstpointer a, gconstpointer b)
 {
-    double x = ((const FrameName *)a)->end, y = ((const FrameName *)b)->end;
-    return (x > y) - (x < y);
+    return COMPARE(((const FrameName *)a)->end, ((const FrameName *)b)->end);
 }
 
 void frame_ends(PlotSheet *sheet, GArray *names, const FrameBox *box, bool as_samples)

@@ -2,6 +2,7 @@
 /* Places the texts inside a panel: the labels of points and lines, and a small table. */
 #include <string.h>
 
+#include "core/each.h"
 #include "figure/frame/label_placer.h"
 #include "figure/frame/grid.h"
 
@@ -28,11 +29,9 @@ static PlacedPoint *placed_at(const GArray *spots, guint i)
 
 static bool named_nearby(const PlacedPoint *own, const GArray *spots)
 {
-    for (guint i = 0; i < spots->len; i++) {
-        const PlacedPoint *spot = placed_at(spots, i);
+    FOR_ITEMS (const PlacedPoint, spot, spots)
         if (spot->named && hypot(spot->x - own->x, spot->y - own->y) < SHARED && strcmp(spot->text, own->text) == 0)
             return true;
-    }
     return false;
 }
 
@@ -79,8 +78,7 @@ static GArray *spots_of(LabelPlacer *placer, PlotSheet *sheet, const Grid *grid,
 {
     GArray *spots = g_array_new(FALSE, FALSE, sizeof(PlacedPoint));
     PlacedPoint last = { 0 };
-    for (guint i = 0; i < grid->points->len; i++) {
-        const GridPoint *point = &g_array_index(grid->points, GridPoint, i);
+    FOR_ITEMS (const GridPoint, point, grid->points) {
         if (point->block < panel->first || point->block > panel->last)
             continue;
 
@@ -104,8 +102,7 @@ static GArray *spots_of(LabelPlacer *placer, PlotSheet *sheet, const Grid *grid,
 
 static void add_guides(LabelPlacer *placer, const Grid *grid, const FrameBox *box)
 {
-    for (guint i = 0; i < grid->guides->len; i++) {
-        const FrameGuide *guide = &g_array_index(grid->guides, FrameGuide, i);
+    FOR_ITEMS (const FrameGuide, guide, grid->guides) {
         double x = frame_x(box, grid->x, guide->at), y = frame_y(box, grid->y, guide->at);
         if (guide->vertical)
             placer_add_line(placer, x, box->top, x, box->top + box->height);
@@ -178,12 +175,10 @@ static bool name_spots(LabelPlacer *placer, const Grid *grid, GArray *spots)
 {
     /* Leader lines are the last resort, and could be mistaken for the lines between points. */
     for (int with_leader = 0; with_leader <= !grid->lines; with_leader++)
-        for (guint i = 0; i < spots->len; i++) {
-            PlacedPoint *spot = placed_at(spots, i);
+        FOR_ITEMS (PlacedPoint, spot, spots)
             if (!named_nearby(spot, spots))
                 spot->named =
                     placer_label_point(placer, spot->x, spot->y, spot->text, spot->point->colour, with_leader);
-        }
 
     for (guint i = 0; i < spots->len; i++)
         if (!named_nearby(placed_at(spots, i), spots))
@@ -233,14 +228,11 @@ bool grid_fill_panel(PlotSheet *sheet, const Grid *grid, const GridPanel *panel,
 
     if (grid->lines)
         join_names(spots);
-    for (guint i = 0; i < spots->len; i++) {
-        const PlacedPoint *spot = placed_at(spots, i);
+    FOR_ITEMS (const PlacedPoint, spot, spots)
         placer_add_mark(placer, spot->x, spot->y, spot->point->ring ? RING : MARK, spot->text);
-    }
 
     add_guides(placer, grid, box);
-    for (guint i = 0; i < spots->len; i++) {
-        PlacedPoint *spot = placed_at(spots, i);
+    FOR_ITEMS (PlacedPoint, spot, spots) {
         if (spot->point->ring) /* the best point chooses its place first */
             spot->named = placer_label_point(placer, spot->x, spot->y, spot->text, spot->point->colour, true);
     }

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "figure/frame/rows.h"
 
+#include "core/each.h"
 #include "report/format/value.h"
 
 enum { SPACIOUS = 6 }; /* up to this number, rows are further apart */
@@ -75,8 +76,7 @@ static double words_room(const FrameRows *rows, const FrameRow *row, const Colum
 static Columns divide_width(const PlotSheet *sheet, const FrameRows *rows, FrameBox *box)
 {
     Columns room = { 0, head_width(rows->heads[0]), head_width(rows->heads[1]) };
-    for (guint i = 0; i < rows->rows->len; i++) {
-        const FrameRow *row = row_at(rows, i);
+    FOR_ITEMS (const FrameRow, row, rows->rows) {
         if (!row->words && frame_width(row->name) < SHORT_TITLE_SHARE * sheet->width)
             room.names = fmax(room.names, frame_width(row->name));
         if (!row->words)
@@ -210,8 +210,7 @@ static void write_heads(PlotSheet *sheet, const FrameRows *rows, FrameBox *box, 
 static double least_height(const PlotSheet *sheet, const FrameRows *rows, const Columns *room)
 {
     double least = FRAME_LINE + TEXT_PADDING, paper = sheet->width - 2 * FRAME_EDGE;
-    for (guint i = 0; i < rows->rows->len; i++) {
-        const FrameRow *row = row_at(rows, i);
+    FOR_ITEMS (const FrameRow, row, rows->rows) {
         least = fmax(least, frame_height(row->name, row->words ? room->names : paper) + TEXT_PADDING);
         if (row->words)
             least = fmax(least, frame_height(row->words, words_room(rows, row, room)) + TEXT_PADDING);

@@ -3,6 +3,7 @@
  * No text lies inside a strip, where the data could cover it.  Lengths are in mm. */
 #include "figure/frame/strips.h"
 #include "core/compare.h"
+#include "core/each.h"
 
 #define WIDE_PAPER 130.0
 #define NAME_SHARE_MAX 0.25 /* of wide paper; longer names are wrapped */
@@ -91,10 +92,8 @@ static double write_failures(const Layout *layout, guint strip, double top)
         return list_failures(layout, failures, top);
 
     double height = 0;
-    for (guint i = 0; i < failures->len; i++) {
-        const GridFailure *failure = &g_array_index(failures, GridFailure, i);
+    FOR_ITEMS (const GridFailure, failure, failures)
         height = fmax(height, write_text(layout, place_of(layout, failure, top), FRAME_LEFT, FRAME_INK, failure->text));
-    }
     return height;
 }
 
@@ -179,8 +178,7 @@ static double write_head(const Layout *layout)
     double top = frame_head(sheet, figure->y->title, figure->where);
 
     g_autoptr(GArray) lines = g_array_new(FALSE, FALSE, sizeof(FrameName));
-    for (guint i = 0; i < figure->guides->len; i++) {
-        const FrameGuide *guide = &g_array_index(figure->guides, FrameGuide, i);
+    FOR_ITEMS (const FrameGuide, guide, figure->guides) {
         FrameName name = { .text = guide->text, .look = guide->floor ? FRAME_SOFT : FRAME_DASHED };
         g_array_append_val(lines, name);
     }

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Chooses the nodes that get a lifeline in the chart: those that fail first, and those that exchange messages with
  * them.  If nothing fails, nodes that are late or slow take the place of those that fail. */
+#include "core/each.h"
 #include "figure/sequence/chart.h"
 
 enum {
@@ -13,10 +14,8 @@ enum {
 const ChartMark *chart_first_outage(const Chart *chart)
 {
     const ChartMark *first = NULL;
-    for (guint i = 0; i < chart->marks->len; i++) {
-        const ChartMark *mark = chart_mark(chart, i);
+    FOR_ITEMS (const ChartMark, mark, chart->marks)
         if (mark->kind == CHART_OUTAGE && mark->begin > 0 && (!first || mark->begin < first->begin)) first = mark;
-    }
     return first;
 }
 
@@ -33,8 +32,7 @@ static Rating *ratings_new(const Chart *chart, bool *has_subjects)
     Rating *ratings = g_new0(Rating, chart->columns->len + 1);
     const ChartMark *first = chart_first_outage(chart);
     bool fails = first != NULL;
-    for (guint i = 0; i < chart->marks->len; i++) {
-        const ChartMark *mark = chart_mark(chart, i);
+    FOR_ITEMS (const ChartMark, mark, chart->marks) {
         fails |= mark->kind == CHART_LINE;
         if (first && mark->kind == CHART_OUTAGE && mark->begin == first->begin) ratings[mark->column].is_subject = true;
     }
@@ -131,8 +129,7 @@ static void center_hub(Chart *chart)
     if (chart->columns->len != 3) return;
     for (guint i = 0; i < chart->rows->len; i++)
         if (chart_row(chart, i)->from * chart_row(chart, i)->to == 2) return;
-    for (guint i = 0; i < chart->rows->len; i++) {
-        ChartRow *row = chart_row(chart, i);
+    FOR_ITEMS (ChartRow, row, chart->rows) {
         if (row->from < 2) row->from ^= 1;
         if (row->to < 2) row->to ^= 1;
     }
@@ -155,10 +152,8 @@ void chart_remove_idle(Chart *chart)
 {
     bool has_subjects;
     g_autofree Rating *ratings = ratings_new(chart, &has_subjects);
-    for (guint i = 0; i < chart->rows->len; i++) {
-        const ChartRow *row = chart_row(chart, i);
+    FOR_ITEMS (const ChartRow, row, chart->rows)
         if (!row->tail && row->from != row->to) ratings[row->from].is_kept = ratings[row->to].is_kept = true;
-    }
 
     guint kept = 0;
     for (guint i = 0; i < chart->columns->len; i++) {

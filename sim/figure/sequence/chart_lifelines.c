@@ -10,6 +10,7 @@
 #include <stdlib.h>
 
 #include "core/compare.h"
+#include "core/each.h"
 #include "core/node.h"
 #include "figure/sequence/chart.h"
 #include "world/observe/messages/layer.h"
@@ -151,11 +152,9 @@ static GHashTable *candidates_of(const GArray *pairs, const Selection *selection
 static void look_ahead(GHashTable *candidates, const GArray *pairs, guint hub)
 {
     double busiest = 0;
-    for (guint i = 0; i < pairs->len; i++) {
-        const NodePair *pair = &g_array_index(pairs, NodePair, i);
+    FOR_ITEMS (const NodePair, pair, pairs)
         if (pair->ends[0] == hub || pair->ends[1] == hub)
             busiest = fmax(busiest, pair->messages);
-    }
 
     for (guint i = 0; i < 2 * pairs->len; i++) {
         const NodePair *pair = &g_array_index(pairs, NodePair, i / 2);
@@ -193,11 +192,9 @@ static bool select_next(Selection *selection, const GArray *pairs)
         return false;
 
     selection->nodes[selection->count++] = best->node;
-    for (guint i = 0; i < pairs->len; i++) {
-        const NodePair *pair = &g_array_index(pairs, NodePair, i);
+    FOR_ITEMS (const NodePair, pair, pairs)
         if (is_selected(selection, pair->ends[0]) && is_selected(selection, pair->ends[1]))
             selection->kinds |= pair->kinds;
-    }
     return true;
 }
 

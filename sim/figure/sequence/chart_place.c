@@ -5,6 +5,7 @@
 #include <stdlib.h>
 
 #include "core/compare.h"
+#include "core/each.h"
 #include "figure/font.h"
 
 #define TOP 44.0                /* distance from the names of the lifelines to the first event, px */
@@ -72,13 +73,11 @@ static bool is_overtaken(const Chart *chart, const ChartRow *row)
 {
     guint left = MIN(row->from, row->to), right = MAX(row->from, row->to);
     if (row->tail || left == right || row->fate == CHART_LOST) return false;
-    for (guint i = 0; i < chart->rows->len; i++) {
-        const ChartRow *other = chart_row(chart, i);
+    FOR_ITEMS (const ChartRow, other, chart->rows) {
         bool apart = right_of(other) <= left || MIN(other->from, other->to) >= right;
         if (!apart && other->begin > row->begin && other->begin < row->end) return true;
     }
-    for (guint i = 0; i < chart->marks->len; i++) {
-        const ChartMark *mark = chart_mark(chart, i);
+    FOR_ITEMS (const ChartMark, mark, chart->marks) {
         bool outage = mark->kind == CHART_OUTAGE && mark->column >= left && mark->column <= right;
         if ((outage || mark->kind == CHART_LINE) && mark->begin >= row->begin && mark->begin < row->end) return true;
     }
@@ -93,11 +92,10 @@ static GArray *stops_of(const Chart *chart, const bool *flat)
         g_array_append_val(stops, chart_row(chart, i)->begin);
         if (!flat[i]) g_array_append_val(stops, chart_row(chart, i)->end);
     }
-    for (guint i = 0; i < chart->marks->len; i++) {
-        const ChartMark *mark = chart_mark(chart, i);
+    FOR_ITEMS (const ChartMark, mark, chart->marks) {
         if (mark->kind >= CHART_OUTAGE || mark->begin < first) g_array_append_val(stops, mark->begin);
-        if (mark->kind < CHART_OUTAGE) continue;
-        if (mark->end >= 0) g_array_append_val(stops, mark->end);
+        if (mark->kind >= CHART_OUTAGE && mark->end >= 0)
+            g_array_append_val(stops, mark->end);
     }
     g_array_sort(stops, compare_u64);
     guint kept = 0;
@@ -159,8 +157,7 @@ static double *first_gaps(ChartPlan *plan)
         SimTime begin = g_array_index(plan->stops, SimTime, i - 1), end = g_array_index(plan->stops, SimTime, i);
         bool box = false;
         guint calls = 0;                /* socket calls at `begin`; they end above the next time, so each has its own */
-        for (guint r = 0; r < plan->chart->rows->len; r++) {
-            const ChartRow *row = chart_row(plan->chart, r);
+        FOR_ITEMS (const ChartRow, row, plan->chart->rows) {
             box = box || (row->tail && row->begin == begin && row->end == end);
             if (plan->chart->calls && row->notes && row->end == begin)
                 calls = MAX(calls, row->notes->len + (row->from > row->to));
@@ -207,8 +204,7 @@ static bool move_apart(const ChartPlan *plan, double *gaps)
 static bool move_off_arrows(const ChartPlan *plan, double *gaps, double *moved)
 {
     enum { STEP = 3, FARTHEST = 30 };
-    for (guint i = 0; i < plan->texts->len; i++) {
-        const ChartText *text = &g_array_index(plan->texts, ChartText, i);
+    FOR_ITEMS (const ChartText, text, plan->texts) {
         int row = chart_plan_crossing(plan, text, NULL);
         if (row < 0) continue;
         guint later = stop_at(plan, MAX(text->time, chart_row(plan->chart, (guint)row)->begin));
@@ -231,14 +227,10 @@ static void set_places(ChartPlan *plan, const double *gaps)
 /* True if there are texts to the right of the lifeline. */
 static bool has_notes(const Chart *chart, guint column)
 {
-    for (guint i = 0; i < chart->marks->len; i++) {
-        const ChartMark *mark = chart_mark(chart, i);
+    FOR_ITEMS (const ChartMark, mark, chart->marks)
         if (mark->kind == CHART_LINE || (mark->kind == CHART_OUTAGE && mark->column == column)) return true;
-    }
-    for (guint i = 0; i < chart->rows->len; i++) {
-        const ChartRow *row = chart_row(chart, i);
+    FOR_ITEMS (const ChartRow, row, chart->rows)
         if (row->to == column && (row->notes || row->from == row->to)) return true;
-    }
     return false;
 }
 
@@ -247,11 +239,9 @@ double chart_extra_margin(const Chart *chart)
     enum { PADDING = 9, MOST = 48 }; /* a long name of a failure must not crowd out the arrows */
     double margin = ASIDE;
 
-    for (guint i = 0; i < chart->marks->len; i++) {
-        const ChartMark *mark = chart_mark(chart, i);
+    FOR_ITEMS (const ChartMark, mark, chart->marks)
         if (mark->kind == CHART_LINE)
             margin = fmax(margin, font_width(mark->text, CHART_SMALL, true) + PADDING);
-    }
     return fmin(margin - ASIDE, MOST);
 }
 

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "core/each.h"
 #include "figure/sequence/chart.h"
 
 #include <math.h>
@@ -233,8 +234,7 @@ static void find_late(Chart *chart)
 {
     g_autofree bool *seen = g_new0(bool, chart->columns->len);
     SimTime first_data = SIM_NEVER;
-    for (guint i = 0; i < chart->rows->len; i++) {
-        const ChartRow *row = chart_row(chart, i);
+    FOR_ITEMS (const ChartRow, row, chart->rows) {
         if (row->empty) continue;
         const guint ends[] = { row->from, row->to };
         for (int k = 0; k < 2; k++) {

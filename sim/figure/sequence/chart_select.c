@@ -2,6 +2,7 @@
 /* Selects the rows that a chart shows: those around the first failure and its end, the first reactions to it, and the
  * messages with which the interrupted traffic resumes.  A box stands for the rows between them. */
 #include "core/compare.h"
+#include "core/each.h"
 #include "figure/sequence/chart.h"
 
 enum {
@@ -20,8 +21,7 @@ static void find_failure(const Chart *chart, SimTime *begin, SimTime *end)
     const ChartMark *outage = chart_first_outage(chart);
     *begin = outage ? outage->begin : -1;
     *end = outage ? outage->end : -1;
-    for (guint i = 0; i < chart->marks->len; i++) {
-        const ChartMark *mark = chart_mark(chart, i);
+    FOR_ITEMS (const ChartMark, mark, chart->marks) {
         if (mark->kind != CHART_LINE)
             continue;
         if (*begin < 0 || mark->begin < *begin) {
@@ -77,8 +77,7 @@ static bool *interrupted_pairs(const Chart *chart, SimTime begin, SimTime end)
     const ChartMark *outage = chart_first_outage(chart);
     guint failed = outage && outage->begin == begin ? outage->column : G_MAXUINT;
 
-    for (guint i = 0; i < chart->rows->len; i++) {
-        const ChartRow *row = chart_row(chart, i);
+    FOR_ITEMS (const ChartRow, row, chart->rows) {
         bool is_lost = row->fate == CHART_LOST && row->end >= begin && row->begin < end;
         if (!row->tail && row->from != row->to && (is_lost || row->from == failed || row->to == failed))
             pairs[pair_of(chart, row)] = true;

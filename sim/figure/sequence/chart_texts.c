@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "core/duration.h"
+#include "core/each.h"
 #include "figure/font.h"
 #include "figure/sequence/chart_place.h"
 
@@ -35,8 +36,7 @@ void chart_plan_box(const ChartPlan *plan, const ChartRow *row, double *left, do
     bool last = row->to + 1 == plan->chart->columns->len;
     *left = plan->x[row->from] + 9;
     *right = row->to > row->from ? plan->x[row->to] - 9 : last ? plan->width - 2 : plan->x[row->to + 1] - 9;
-    for (guint i = 0; i < plan->chart->marks->len; i++) {
-        const ChartMark *outage = chart_mark(plan->chart, i);
+    FOR_ITEMS (const ChartMark, outage, plan->chart->marks) {
         bool now = outage->kind == CHART_OUTAGE && outage->begin <= row->begin &&
                    (outage->end < 0 || row->begin < outage->end);
         if (now && outage->column == row->from) *left = plan->x[row->from] + 22;
@@ -141,8 +141,7 @@ void chart_plan_texts(ChartPlan *plan)
     g_array_set_size(plan->texts, 0);
     for (guint i = 0; i < chart->marks->len; i++)
         if (chart_mark(chart, i)->kind == CHART_OUTAGE) add_outage(plan, chart_mark(chart, i));
-    for (guint i = 0; i < chart->marks->len; i++) {
-        const ChartMark *line = chart_mark(chart, i);
+    FOR_ITEMS (const ChartMark, line, chart->marks) {
         if (line->kind != CHART_LINE) continue;
         double width = font_width(line->text, CHART_SMALL, true), y = chart_plan_y(plan, line->begin);
         add_text(plan, line->begin, plan->width - width - 2, y - 3, line->text, &failure_font);

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "figure/spread/failed_domains.h"
 
+#include "core/intern.h"
 #include "report/format/layout.h"
 #include "report/format/table.h"
 #include "report/stored/repeat.h"
@@ -79,6 +80,5 @@ const char *failed_domains(Samples *samples, const Plan *plan, RowId row, gint64
         g_ptr_array_set_size(labels, MAX_NAMED - 1);
         g_ptr_array_add(labels, g_strdup_printf("%u others", others));
     }
-    g_autofree char *list = layout_list(labels);
-    return g_intern_string(list);
+    return intern_taken(layout_list(labels));
 }

@@ -3,6 +3,7 @@
 #include <math.h>
 
 #include "core/compare.h"
+#include "core/each.h"
 #include "figure/frame/axis.h"
 #include "figure/spread/spread_private.h"
 
@@ -73,8 +74,7 @@ static bool links_are_short(const Picture *picture)
     }
 
     double length = 0, diagonal = hypot(across.most - across.least, up.most - up.least);
-    for (guint i = 0; i < picture->links->len; i++) {
-        const PictureLink *link = &g_array_index(picture->links, PictureLink, i);
+    FOR_ITEMS (const PictureLink, link, picture->links) {
         const PictureNode *a = &picture->node[link->a], *b = &picture->node[link->b];
         length += hypot(a->x - b->x, a->y - b->y);
     }

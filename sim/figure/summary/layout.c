@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Places a panel for each metric: side by side, or stacked in one column.  Lengths are in mm. */
+#include "core/each.h"
 #include "figure/summary/chart.h"
 #include "figure/view/formulas.h"
 
@@ -390,10 +391,8 @@ static void add_entry(GArray *entries, FrameName entry)
 
 static void add_guide_entries(GArray *entries, const GArray *guides)
 {
-    for (guint i = 0; i < guides->len; i++) {
-        const FrameGuide *guide = &g_array_index(guides, FrameGuide, i);
+    FOR_ITEMS (const FrameGuide, guide, guides)
         add_entry(entries, (FrameName){ .text = guide->text, .look = guide->floor ? FRAME_SOFT : FRAME_DASHED });
-    }
 }
 
 static double write_legend(const SummaryChart *chart, double top)

@@ -3,6 +3,7 @@
 #include <math.h>
 
 #include "core/compare.h"
+#include "core/each.h"
 #include "figure/view/rows.h"
 #include "report/outside_window.h"
 #include "report/stored/late_copies.h"
@@ -73,8 +74,7 @@ static void explain_lowest_ratio(const Rows *rows)
     const char *ratio = ratio_with_late(rows->samples, "delivery_ratio");
     const PlotCell *worst = NULL;
     double least = NEARLY_COMPLETE;
-    for (guint i = 0; i < rows->roles->cells->len; i++) {
-        const PlotCell *cell = plot_cell(rows->roles, i);
+    FOR_ITEMS (const PlotCell, cell, rows->roles->cells) {
         double reached = samples_named(rows->samples, cell->row, ratio).value;
         if (reached < least) {
             least = reached;

@@ -2,6 +2,7 @@
 /* Draws distributions as boxes, in rows. */
 #include <math.h>
 
+#include "core/each.h"
 #include "figure/view/rows.h"
 #include "figure/view/empirical.h"
 #include "figure/view/over_runs.h"
@@ -20,8 +21,7 @@ static void fit_axis(Rows *rows, const Quantity *quantity)
     PlotAxis *axis = &rows->frame.axis;
     Extent medians = EXTENT_EMPTY, shown = rows->extent;
     double second_longest = NAN; /* the greatest value without the longest whisker */
-    for (guint i = 0; i < rows->frame.rows->len; i++) {
-        const FrameRow *row = &g_array_index(rows->frame.rows, FrameRow, i);
+    FOR_ITEMS (const FrameRow, row, rows->frame.rows) {
         if (!row->words)
             continue;
         extent_add(&medians, row->value);

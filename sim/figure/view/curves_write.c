@@ -2,6 +2,7 @@
 /* Turns curves into the data and the layout of a figure. */
 #include <math.h>
 
+#include "core/each.h"
 #include "figure/view/curves.h"
 #include "figure/view/formulas.h"
 
@@ -43,8 +44,7 @@ static bool has_points(const PlotCurves *chart, const PlotCurve *curve)
 /* True if a curve has a step that a reader could see.  Smaller steps are drawn as a slope, which keeps its dashes. */
 static bool has_visible_steps(const PlotCurves *chart)
 {
-    for (guint c = 0; c < chart->curves->len; c++) {
-        const PlotCurve *curve = chart->curves->pdata[c];
+    FOR_POINTERS (const PlotCurve, curve, chart->curves) {
         for (guint i = 1; i < curve->points->len; i++) {
             const PlotCurvePoint *a = curve_at(curve, i - 1), *b = curve_at(curve, i);
             double f = chart->x.scale.factor;
@@ -224,9 +224,7 @@ bool curves_finish(PlotCurves *chart, PlotSheet *sheet)
     g_array_set_size(names, writer.grid.column ? chart->curves->len : chart->roles->names->len);
     for (guint c = 0; c < chart->curves->len; c++)
         write_curve(&writer, c);
-    if (sheet->block_empty)
-        g_string_append(sheet->data, "NaN\n");
-    sheet->block_empty = false;
+    plot_sheet_end_block(sheet);
 
     for (guint i = names->len; i-- > 0;) {
         const char *text = g_array_index(names, FrameName, i).text;

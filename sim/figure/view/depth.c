@@ -2,6 +2,7 @@
 /* Draws the delivery ratio versus the depth of the receivers, from the histograms of world/observe/breakdown.h. */
 #include <math.h>
 
+#include "core/each.h"
 #include "figure/view/curves.h"
 #include "report/stored/headline.h"
 
@@ -48,8 +49,7 @@ static double add_points(PlotCurves *chart, PlotCurve *curve)
 static void remark_missing(const PlotCurves *chart, PlotSheet *sheet)
 {
     g_autoptr(GString) names = g_string_new("");
-    for (guint i = 0; i < chart->curves->len; i++) {
-        const PlotCurve *curve = chart->curves->pdata[i];
+    FOR_POINTERS (const PlotCurve, curve, chart->curves) {
         g_autofree char *name = plot_picture_name(chart->roles, curve->cell);
         if (!curve->points->len)
             g_string_append_printf(names, "%s%s", names->len ? "; " : "", name);

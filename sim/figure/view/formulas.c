@@ -322,9 +322,7 @@ void formulas_draw(PlotSheet *sheet, const PlotAsk *ask, const PlotAxis *x, cons
             g_array_append_val(names, name);
     }
 
-    if (sheet->block_empty)
-        g_string_append(sheet->data, "NaN\n");
-    sheet->block_empty = false;
+    plot_sheet_end_block(sheet);
 }
 
 void formulas_advise(PlotSheet *sheet, const PlotAsk *ask)

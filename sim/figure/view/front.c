@@ -4,6 +4,7 @@
 #include <math.h>
 #include <string.h>
 
+#include "core/each.h"
 #include "figure/view/formulas.h"
 #include "figure/view/view.h"
 #include "report/stored/headline.h"
@@ -43,11 +44,6 @@ typedef struct {
     GArray *guides; /* array of FrameGuide */
     GArray *drawn;  /* array of GridPoint */
 } Front;
-
-static const FrontPoint *point_at(const Front *front, guint i)
-{
-    return &g_array_index(front->points, FrontPoint, i);
-}
 
 static double sign_of(const char *metric)
 {
@@ -108,15 +104,14 @@ static bool wins_tie(const Front *front, const FrontPoint *a, const FrontPoint *
 /* Ties are not transitive.  Only a point that is still on the front can win one, so the front is never empty. */
 static void find_front(Front *front)
 {
-    FrontPoint *first = (FrontPoint *)(void *)front->points->data, *end = first + front->points->len;
-    for (FrontPoint *point = first; point < end; point++) {
+    FOR_ITEMS (FrontPoint, point, front->points) {
         point->is_on_front = competes(front, point);
-        for (const FrontPoint *other = first; other < end; other++)
+        FOR_ITEMS (const FrontPoint, other, front->points)
             point->is_on_front &= !(competes(front, other) && dominates(front, other, point));
     }
 
-    for (FrontPoint *point = first; point < end; point++) {
-        for (const FrontPoint *other = first; other < end; other++) {
+    FOR_ITEMS (FrontPoint, point, front->points) {
+        FOR_ITEMS (const FrontPoint, other, front->points) {
             if (point->is_on_front && other->is_on_front && wins_tie(front, other, point)) {
                 point->is_on_front = false;
                 front->has_tie = true;
@@ -131,12 +126,11 @@ static double ceiling_of(const Front *front)
     enum { LEAST_POINTS = 5 };
     double most = 0, next = 0;
     const FrontPoint *greatest = NULL;
-    for (guint i = 0; i < front->points->len; i++) {
-        double value = point_at(front, i)->y.value;
-        next = fmax(next, fmin(value, most));
-        if (value > most) {
-            most = value;
-            greatest = point_at(front, i);
+    FOR_ITEMS (const FrontPoint, point, front->points) {
+        next = fmax(next, fmin(point->y.value, most));
+        if (point->y.value > most) {
+            most = point->y.value;
+            greatest = point;
         }
     }
 
@@ -160,8 +154,8 @@ static void fit_axis(Front *front, bool vertical, double ceiling)
     for (int pass = 0; pass < 2; pass++) { /* the first finds the unit */
         double f = pass ? axis->scale.factor : 1;
         means = all = EXTENT_EMPTY;
-        for (guint i = 0; i < front->points->len; i++) {
-            const Estimate *mean = vertical ? &point_at(front, i)->y : &point_at(front, i)->x;
+        FOR_ITEMS (const FrontPoint, point, front->points) {
+            const Estimate *mean = vertical ? &point->y : &point->x;
             if (mean->value > ceiling)
                 continue;
 
@@ -277,8 +271,7 @@ static void add_corner(Front *front, GridPoint *last, double x, double y)
 static void write_stairs(Front *front)
 {
     GridPoint last = { .y = front->sign[1] * INFINITY };
-    for (guint i = 0; i < front->points->len; i++) {
-        const FrontPoint *point = point_at(front, i);
+    FOR_ITEMS (const FrontPoint, point, front->points) {
         if (!point->is_on_front)
             continue;
         add_corner(front, &last, point->x.value * front->x.scale.factor, last.y);
@@ -306,12 +299,12 @@ static PlotSheet *draw(Front *front, const char *where, bool *named)
 
     bool hollow = false, bound = false;
     frame_block(sheet, FRAME_SOFT, false);
-    for (guint i = 0; i < front->points->len; i++) {
-        write_point(front, point_at(front, i), ceiling);
-        hollow |= point_at(front, i)->hollow;
-        if (point_at(front, i)->why_partial)
-            view_remark_partial(sheet, PARTIAL_HOLLOW, point_at(front, i)->why_partial);
-        bound |= point_at(front, i)->x.cut || point_at(front, i)->y.cut;
+    FOR_ITEMS (const FrontPoint, point, front->points) {
+        write_point(front, point, ceiling);
+        hollow |= point->hollow;
+        if (point->why_partial)
+            view_remark_partial(sheet, PARTIAL_HOLLOW, point->why_partial);
+        bound |= point->x.cut || point->y.cut;
     }
 
     frame_block(sheet, FRAME_SOFT, false);

@@ -2,6 +2,7 @@
 /* Draws a metric over two swept keys as a heat map with its values, in a panel per variant. */
 #include <math.h>
 
+#include "core/each.h"
 #include "figure/font.h"
 #include "figure/view/view.h"
 
@@ -99,8 +100,7 @@ static void write_ticks(PlotSheet *sheet, const Heat *heat, const FrameBox *box,
 static void write_cells(PlotSheet *sheet, const Heat *heat, const FrameBox *box, guint panel)
 {
     int look = 0;
-    for (guint i = 0; i < heat->roles->cells->len; i++) {
-        const PlotCell *cell = plot_cell(heat->roles, i);
+    FOR_ITEMS (const PlotCell, cell, heat->roles->cells) {
         if (cell->panel != panel)
             continue;
 
@@ -179,9 +179,7 @@ static void place(PlotSheet *sheet, Heat *heat, const PlotAsk *ask)
         write_ticks(sheet, heat, &box, i % across == 0);
     }
 
-    if (sheet->block_empty)
-        g_string_append(sheet->data, "NaN\n");
-    sheet->block_empty = false;
+    plot_sheet_end_block(sheet);
 
     double height = down * (over + box.height + FRAME_TICKS) - over - FRAME_TICKS;
     write_y_label(sheet, y_label, ceiling, top + over, top + over + height);

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Draws the figure `interruption`: a strip for each row, whose area shows the row's interruption per receiver. */
 #include "core/duration.h"
+#include "core/each.h"
 #include "figure/frame/strips.h"
 #include "figure/view/affected.h"
 #include "figure/view/formulas.h"
@@ -57,8 +58,7 @@ static bool can_draw(const PlotCurves *chart)
                           "; rename it, and run the scenario again");
 
     bool has_any = false;
-    for (guint i = 0; i < chart->roles->cells->len; i++) {
-        const PlotCell *cell = plot_cell(chart->roles, i);
+    FOR_ITEMS (const PlotCell, cell, chart->roles->cells) {
         has_any |= has_value(samples, cell->row);
         if (!affected_is_recorded(samples, cell->row))
             return query_fail(samples, SIM_ERROR_RESULT,
@@ -223,10 +223,8 @@ static void set_axes(PlotCurves *chart, PlotSheet *sheet)
 /* False if the user's ranges cut the areas, or a logarithmic axis distorts them. */
 static bool shows_true_areas(const PlotCurves *chart)
 {
-    for (guint c = 0; c < chart->curves->len; c++) {
-        const PlotCurve *curve = chart->curves->pdata[c];
-        for (guint i = 0; i < curve->points->len; i++) {
-            const PlotCurvePoint *point = curve_at(curve, i);
+    FOR_POINTERS (const PlotCurve, curve, chart->curves) {
+        FOR_ITEMS (const PlotCurvePoint, point, curve->points) {
             double share = point->value * chart->y.scale.factor;
             if (share > 0 && (axis_side(&chart->x, point->x * chart->x.scale.factor) || axis_side(&chart->y, share)))
                 return false;
@@ -283,8 +281,7 @@ static Strip write_strip(const Figure *figure, const PlotCurve *curve)
 
     frame_block(sheet, strip.look, !curve->points->len);
     plot_sheet_number(sheet, "has_late", has_late(curve));
-    for (guint i = 0; i < curve->points->len; i++) {
-        const PlotCurvePoint *point = curve_at(curve, i);
+    FOR_ITEMS (const PlotCurvePoint, point, curve->points) {
         double factor = chart->y.scale.factor;
         plot_sheet_row(sheet, "snnn", *name ? name : "-", point->x * chart->x.scale.factor,
                        factor * (point->value - point->late), factor * point->late);

@@ -71,8 +71,7 @@ static void add(const GuideBuilder *marking, FrameGuide guide)
     if (marking->axis->missed && !is_of_misses)
         convert_to_misses(&guide);
 
-    for (guint i = 0; i < marking->guides->len; i++) {
-        const FrameGuide *other = guide_at(marking->guides, i);
+    FOR_ITEMS (const FrameGuide, other, marking->guides) {
         bool same_place = other->vertical == guide.vertical && fabs(other->at - guide.at) <= 1e-9 * fabs(guide.at);
         if (other->text == guide.text || (guide.written && other->written == guide.written) || same_place)
             return;
@@ -194,8 +193,7 @@ void marks_add(GArray *guides, Samples *samples, const PlotAsk *ask, const char 
     g_autoptr(GArray) marks = written_marks(ask, &automatic);
     g_auto(GStrv) names = parse_list(list);
 
-    for (guint i = 0; i < marks->len; i++) {
-        const LookMark *mark = &g_array_index(marks, LookMark, i);
+    FOR_ITEMS (const LookMark, mark, marks) {
         if (vertical || !mark->on_x)
             add(&marking, (FrameGuide){ .at = axis_value(axis, mark->value, mark->unit),
                                         .floor = mark->floor,
@@ -220,8 +218,7 @@ void marks_extend(const GArray *guides, const PlotAxis *axis, bool vertical, Ext
         return;
 
     const Extent data = *values;
-    for (guint i = 0; i < guides->len; i++) {
-        const FrameGuide *guide = guide_at(guides, i);
+    FOR_ITEMS (const FrameGuide, guide, guides) {
         bool near_all = axis->is_share && !axis->missed && data.most <= 100;
         bool above = guide->at <= GROWTH * data.most || (near_all && data.most > 40);
         bool below = near_all ? 100 - guide->at <= GROWTH * fmax(100 - data.least, 5) : guide->at >= data.least / 10;
@@ -234,11 +231,10 @@ void marks_warn_unused(const GArray *guides, const PlotAsk *ask, PlotSheet *shee
 {
     bool automatic;
     g_autoptr(GArray) marks = written_marks(ask, &automatic);
-    for (guint m = 0; m < marks->len; m++) {
-        const LookMark *mark = &g_array_index(marks, LookMark, m);
+    FOR_ITEMS (const LookMark, mark, marks) {
         bool used = false;
-        for (guint i = 0; i < guides->len; i++)
-            used |= guide_at(guides, i)->written == text_of(mark->name, mark->written);
+        FOR_ITEMS (const FrameGuide, guide, guides)
+            used |= guide->written == text_of(mark->name, mark->written);
 
         if (!used)
             plot_sheet_advise(sheet,

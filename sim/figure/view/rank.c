@@ -2,6 +2,7 @@
 /* Draws the values of a quantity by their rank, the greatest first. */
 #include <math.h>
 
+#include "core/each.h"
 #include "figure/view/curves.h"
 #include "figure/view/empirical.h"
 #include "figure/view/formulas.h"
@@ -47,12 +48,11 @@ static void add_ranks(PlotCurve *curve, const GArray *runs)
 static Extent count_above(const Empirical *spread, double limit)
 {
     Extent counts = EXTENT_EMPTY;
-    for (guint r = 0; r < spread->runs->len; r++) {
-        const GArray *steps = g_array_index(spread->runs, EmpiricalValues, r).steps;
+    FOR_ITEMS (const EmpiricalValues, run, spread->runs) {
         double above = 0;
-        for (guint i = 0; i < steps->len; i++)
-            if (g_array_index(steps, EmpiricalStep, i).value > limit)
-                above += g_array_index(steps, EmpiricalStep, i).count;
+        FOR_ITEMS (const EmpiricalStep, step, run->steps)
+            if (step->value > limit)
+                above += step->count;
         extent_add(&counts, above);
     }
     return counts;

@@ -174,8 +174,7 @@ static void finish_means(Rows *rows, const GArray *means, bool prefers_log)
     view_describe(rows->sheet, axis->noun, NULL, rows->roles, axis->missed ? NULL : view_only_metric(rows->roles));
     view_explain_stream(rows->sheet, rows->roles);
 
-    for (guint i = 0; i < rows->frame.rows->len; i++) {
-        FrameRow *row = &g_array_index(rows->frame.rows, FrameRow, i);
+    FOR_ITEMS (FrameRow, row, rows->frame.rows) {
         if (!row->words)
             continue;
 

@@ -2,6 +2,7 @@
 /* Draws metrics as curves: against a swept key, or against another metric. */
 #include <string.h>
 
+#include "core/each.h"
 #include "figure/view/curves.h"
 #include "figure/view/front.h"
 #include "figure/view/rows.h"
@@ -24,8 +25,7 @@ static void set_x(PlotCurves *chart, PlotSheet *sheet, const SweepKey *key)
 /* Makes the points hollow that leave out cases of y, or of the metric `x` unless that is NULL. */
 static void mark_partial(PlotCurves *chart, PlotSheet *sheet, const char *x)
 {
-    for (guint c = 0; c < chart->curves->len; c++) {
-        const PlotCurve *curve = chart->curves->pdata[c];
+    FOR_POINTERS (const PlotCurve, curve, chart->curves) {
         for (guint i = 0; i < curve->points->len; i++) {
             const PlotCell *cell = curve->cell + i;
             const char *y = chart->roles->metrics[cell->y];
@@ -68,8 +68,7 @@ PlotSheet *plot_sweep(Samples *samples, const PlotAsk *ask)
             return NULL;
     }
 
-    for (guint i = 0; i < chart.roles->cells->len; i++) {
-        const PlotCell *cell = plot_cell(chart.roles, i);
+    FOR_ITEMS (const PlotCell, cell, chart.roles->cells) {
         Estimate mean = plot_cell_mean(samples, chart.roles, cell);
         double x = sweep_value(samples, cell->row.point, (guint)key)->at;
         PlotCurvePoint *point = curve_point(curves_of(&chart, cell), x, &mean);
@@ -114,10 +113,8 @@ static void name_curves(const Samples *samples, PlotRoles *roles)
         g_autofree char *value = roles->names->pdata[i];
         roles->names->pdata[i] = g_strconcat(key, " ", value, NULL);
     }
-    for (guint i = 0; i < roles->cells->len; i++) {
-        PlotCell *cell = &g_array_index(roles->cells, PlotCell, i);
+    FOR_ITEMS (PlotCell, cell, roles->cells)
         cell->label = g_intern_string(roles->names->pdata[cell->curve]);
-    }
     *roles->by = '\0';
 }
 
@@ -127,13 +124,11 @@ static void name_curves(const Samples *samples, PlotRoles *roles)
 static int other_key_of(const PlotRoles *roles, const PlotCell *cell)
 {
     const Samples *samples = roles->samples;
-    for (guint i = 0; i < roles->cells->len; i++) {
-        const PlotCell *other = plot_cell(roles, i);
+    FOR_ITEMS (const PlotCell, other, roles->cells)
         for (guint k = 0; other->panel == cell->panel && other->curve == cell->curve && k < samples->keys->len; k++)
             if (sweep_value(samples, cell->row.point, k) != sweep_value(samples, other->row.point, k) &&
                 sweep_concerns_row(samples, cell->row, k))
                 return (int)k;
-    }
     return -1;
 }
 
@@ -154,8 +149,7 @@ static void explain_marks(PlotSheet *sheet, const PlotRoles *roles, guint along)
     const Samples *samples = roles->samples;
     plot_sheet_explain(sheet, "Each mark stands for one value of \"%s\".", sweep_key(samples, along)->heading);
 
-    for (guint i = 0; i < roles->cells->len; i++) {
-        const PlotCell *cell = plot_cell(roles, i);
+    FOR_ITEMS (const PlotCell, cell, roles->cells) {
         int other = sweep_concerns_row(samples, cell->row, along) ? -1 : other_key_of(roles, cell);
         if (other >= 0)
             plot_sheet_explain(sheet, "For %s, it is one of \"%s\" instead.", samples_label(samples, cell->row.variant),
@@ -181,8 +175,7 @@ static void name_point(PlotCurvePoint *point, const PlotRoles *roles, const Plot
 static void add_points(PlotCurves *chart, int along, const PlotCell *best, bool with_keys)
 {
     const Samples *samples = chart->samples;
-    for (guint i = 0; i < chart->roles->cells->len; i++) {
-        const PlotCell *cell = plot_cell(chart->roles, i);
+    FOR_ITEMS (const PlotCell, cell, chart->roles->cells) {
         Estimate mean = plot_cell_mean(samples, chart->roles, cell);
         Estimate x = plot_cell_judge(samples, cell, chart->ask->x).estimate;
         PlotCurvePoint *point = curve_point(curves_of(chart, cell), x.value, &mean);
@@ -198,12 +191,10 @@ static void add_points(PlotCurves *chart, int along, const PlotCell *best, bool 
 static Extent visible_extent(const PlotCurves *chart)
 {
     Extent extent = EXTENT_EMPTY;
-    for (guint c = 0; c < chart->curves->len; c++) {
-        const PlotCurve *curve = chart->curves->pdata[c];
+    FOR_POINTERS (const PlotCurve, curve, chart->curves)
         for (guint i = 0; i < curve->points->len; i++)
             if (!axis_side(&chart->y, curve_at(curve, i)->value * chart->y.scale.factor))
                 extent_add(&extent, curve_at(curve, i)->x * chart->x.scale.factor);
-    }
     return extent.least <= extent.most ? extent : curves_extent(chart, EXTENT_X, chart->x.scale.factor);
 }
 

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "core/intern.h"
 #include "core/metric_text.h"
 #include "figure/view/formulas.h"
 #include "report/stored/account.h"
@@ -60,9 +61,8 @@ static const char *unit_of(const PlotAsk *ask, const char *metric)
 
     /* A count and a count per node have the same unit, but not the same size. */
     const char *per = metric_per(known);
-    g_autofree char *unit =
-        g_strdup_printf("%s/%s %d", known->unit, per ? per : "", ask->make == plot_time ? (int)series.kind : 0);
-    return g_intern_string(unit);
+    int kind = ask->make == plot_time ? (int)series.kind : 0;
+    return intern_taken(g_strdup_printf("%s/%s %d", known->unit, per ? per : "", kind));
 }
 
 static bool asks_for_misses(const PlotAsk *ask, guint index)

@@ -4,6 +4,7 @@
 #include <math.h>
 #include <string.h>
 
+#include "core/each.h"
 #include "core/spelling.h"
 #include "core/table/sheet.h"
 #include "graph/format/draft.h"
@@ -53,10 +54,8 @@ static const DraftColumn *find(const Draft *draft, const char *names)
 {
     g_auto(GStrv) wanted = g_strsplit(names, "|", -1);
     for (char **name = wanted; *name; name++)
-        for (guint i = 0; i < draft->attributes->len; i++) {
-            const DraftColumn *column = draft->attributes->pdata[i];
+        FOR_POINTERS (const DraftColumn, column, draft->attributes)
             if (g_ascii_strcasecmp(column->name, *name) == 0) return column;
-        }
     return NULL;
 }
 

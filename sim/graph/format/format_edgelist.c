@@ -4,6 +4,7 @@
 #include <math.h>
 #include <string.h>
 
+#include "core/each.h"
 #include "core/table/literal.h"
 #include "core/table/sheet.h"
 #include "graph/format/draft.h"
@@ -90,8 +91,7 @@ static void switch_to_names(Reader *reader, const char *name)
     draft_note(draft, "'%s' in line %u is no number, so all nodes are read as names", shown, draft->text->line);
 
     draft->links.count = 0;
-    for (guint i = 0; i < reader->pairs->len; i++) {
-        const IdPair *pair = &g_array_index(reader->pairs, IdPair, i);
+    FOR_ITEMS (const IdPair, pair, reader->pairs) {
         g_autofree char *from = g_strdup_printf("%" G_GUINT64_FORMAT, pair->a);
         g_autofree char *to = g_strdup_printf("%" G_GUINT64_FORMAT, pair->b);
         draft_typed_link(draft, from, to);
@@ -203,8 +203,7 @@ static void drop_header(Draft *draft, GArray *pairs)
     g_array_remove_index(pairs, 0);
     if (draft->link_lines) g_array_remove_index(draft->link_lines, 0);
     if (draft->ways) g_byte_array_remove_index(draft->ways, 0);
-    for (guint i = 0; i < draft->columns->len; i++) {
-        const DraftColumn *column = draft->columns->pdata[i];
+    FOR_POINTERS (const DraftColumn, column, draft->columns) {
         if (column->values) g_array_remove_index(column->values, 0);
         else if (column->texts->len) g_ptr_array_remove_index(column->texts, 0);
     }

@@ -2,6 +2,7 @@
 /* GEXF 1.1 to 1.3, as written by Gephi and NetworkX (https://gexf.net). */
 #include <string.h>
 
+#include "core/each.h"
 #include "core/xml.h"
 #include "graph/format/draft.h"
 
@@ -48,10 +49,8 @@ static void read_values(Draft *draft, const Declared *declared, const XmlElement
     if (!node) draft_text(draft, node, "weight", xml_attribute(item, "weight"));
     if (place) draft_text(draft, node, "x", xml_attribute(place, "x"));
     if (place) draft_text(draft, node, "y", xml_attribute(place, "y"));
-    for (guint i = 0; i < declared->defaults->len; i++) {
-        const XmlElement *attribute = declared->defaults->pdata[i];
+    FOR_POINTERS (const XmlElement, attribute, declared->defaults)
         draft_text(draft, node, xml_attribute(attribute, "title"), xml_child(attribute, "default")->text);
-    }
 }
 
 /* Reads the nodes in `parent`, and those within them. */

@@ -5,6 +5,7 @@
  * 2001 (http://graphml.graphdrawing.org). */
 #include <string.h>
 
+#include "core/each.h"
 #include "core/excerpt.h"
 #include "core/xml.h"
 #include "graph/format/draft.h"
@@ -101,10 +102,8 @@ static bool read_data(Reader *reader, const XmlElement *item, bool node)
         if (data->first) read_yed(reader, data->first, node, 0);
         else draft_text(draft, node, key->name, data->text);
     }
-    for (guint i = 0; i < reader->defaults->len; i++) {
-        const Key *key = reader->defaults->pdata[i];
+    FOR_POINTERS (const Key, key, reader->defaults)
         if (node ? key->node : key->edge) draft_text(draft, node, key->name, key->fallback);
-    }
     return true;
 }
 

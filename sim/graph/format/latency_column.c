@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "core/each.h"
 #include "core/table/sheet.h"
 #include "core/table/title_unit.h"
 #include "graph/format/link_values.h"
@@ -73,8 +74,7 @@ bool topology_advise(const Topology *topology, LinkAdvice *advice)
 
     g_autofree double *ns = g_new(double, topology->graph->first[topology->nodes]);
     int best = topology->geographic && try_places(topology, ns, advice) ? RANK_PLACES : 0;
-    for (guint i = 0; i < topology->columns->len; i++) {
-        const LinkColumn *column = topology->columns->pdata[i];
+    FOR_POINTERS (const LinkColumn, column, topology->columns) {
         LinkAdvice other;
         int rank = rank_name(column->name);
         if (rank > best && try_column(topology, column, rank, ns, &other)) {

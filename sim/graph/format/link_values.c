@@ -4,6 +4,7 @@
 #include <math.h>
 #include <string.h>
 
+#include "core/each.h"
 #include "core/error.h"
 #include "core/file.h"
 #include "core/spelling.h"
@@ -232,8 +233,7 @@ bool link_quantity_guess(const Topology *topology, TopologyFormat format, Unit k
         return false;
 
     int best_rank = 0;
-    for (guint i = 0; i < topology->columns->len; i++) {
-        const LinkColumn *column = topology->columns->pdata[i];
+    FOR_POINTERS (const LinkColumn, column, topology->columns) {
         int rank = rank_title(column->name, kind);
         double largest = rank > best_rank ? largest_bare(topology, column, kind) : NAN;
         if (isnan(largest))

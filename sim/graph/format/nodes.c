@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "graph/format/nodes.h"
 
+#include "core/each.h"
 #include "graph/format/draft.h"
 
 /* Appends the columns whose titles are new. */
 static void add_columns(GPtrArray *columns, GPtrArray *titles, const GPtrArray *from)
 {
-    for (guint i = 0; i < from->len; i++) {
-        const DraftColumn *column = from->pdata[i];
+    FOR_POINTERS (const DraftColumn, column, from) {
         if (g_ptr_array_find_with_equal_func(titles, column->name, g_str_equal, NULL))
             continue;
         g_ptr_array_add(titles, column->name);
@@ -28,10 +28,8 @@ NodeTable *draft_node_table(const Draft *draft, TopologyFormat format)
     for (NodeId v = 0; v < draft->ids->len; v++) {
         g_ptr_array_add(ids, draft_id_text(draft, v));
         g_ptr_array_add(cells, ids->pdata[v]);
-        for (guint c = 0; c < columns->len; c++) {
-            const GPtrArray *texts = columns->pdata[c];
+        FOR_POINTERS (const GPtrArray, texts, columns)
             g_ptr_array_add(cells, v < texts->len ? texts->pdata[v] : NULL);
-        }
     }
 
     bool has_lines = format != FORMAT_JSON && format != FORMAT_YAML && draft->lines->len == draft->ids->len;

@@ -2,6 +2,7 @@
 /* Plausibility checks after a graph is read, for all formats.  They detect a file that was probably misinterpreted. */
 #include <math.h>
 
+#include "core/each.h"
 #include "core/spelling.h"
 #include "core/table/sheet.h"
 #include "dataset/suspects.h"
@@ -87,8 +88,7 @@ static void check_exact_ids(Draft *draft)
 
 static void check_zeros(Draft *draft)
 {
-    for (guint c = 0; c < draft->columns->len; c++) {
-        const DraftColumn *column = draft->columns->pdata[c];
+    FOR_POINTERS (const DraftColumn, column, draft->columns) {
         if (g_ascii_strcasecmp(column->name, "weight") != 0)
             continue;
 

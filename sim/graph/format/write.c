@@ -4,6 +4,7 @@
 #include <math.h>
 #include <string.h>
 
+#include "core/each.h"
 #include "core/error.h"
 #include "core/file_write.h"
 #include "graph/format/entities.h"
@@ -327,10 +328,8 @@ static void put_link(Out *out, NodeId from, uint32_t place)
 
 static bool places_differ(const Out *out, uint32_t i, uint32_t j)
 {
-    const GPtrArray *columns = out->topology->columns;
     if (out->latencies && graph_latency(out->graph, i) != graph_latency(out->graph, j)) return true;
-    for (guint c = 0; c < columns->len; c++) {
-        const LinkColumn *column = columns->pdata[c];
+    FOR_POINTERS (const LinkColumn, column, out->topology->columns) {
         double a = column->values ? column->values[i] : 0, b = column->values ? column->values[j] : 0;
         if (a != b && !(isnan(a) && isnan(b))) return true;
         if (column->texts && g_strcmp0(column->texts[i], column->texts[j]) != 0) return true;

@@ -3,6 +3,7 @@
 #include <math.h>
 #include <string.h>
 
+#include "core/each.h"
 #include "graph/format/load.h"
 #include "graph/format/link_values.h"
 #include "graph/format/write.h"
@@ -11,8 +12,7 @@
 /* Returns the first link attribute that has a number for every link; or NULL. */
 static const LinkColumn *first_numbers(const Topology *topology, uint32_t links)
 {
-    for (guint c = 0; c < topology->columns->len; c++) {
-        const LinkColumn *column = topology->columns->pdata[c];
+    FOR_POINTERS (const LinkColumn, column, topology->columns) {
         uint32_t i = 0;
         while (column->values && i < links && isfinite(column->values[i]))
             i++;
@@ -73,11 +73,9 @@ static void list_losses(const Topology *topology, const LinkColumn *written, Gra
 
     for (guint c = 1; copy->nodes && c < copy->nodes->sheet.width; c++)
         g_ptr_array_add(copy->lost, g_strdup_printf("node column '%s'", copy->nodes->sheet.titles[c]));
-    for (guint c = 0; c < topology->columns->len; c++) {
-        const LinkColumn *column = topology->columns->pdata[c];
+    FOR_POINTERS (const LinkColumn, column, topology->columns)
         if (column != written)
             g_ptr_array_add(copy->lost, g_strdup_printf("link column '%s'", column->name));
-    }
 }
 
 double *topology_edge_weights(const Topology *topology, const char *path, GraphCopy *copy)
