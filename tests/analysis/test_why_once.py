@@ -49,11 +49,13 @@ once(8, "with two workers", "why", "out", "-j", "2")
 once(1, "the story of a node needs no search for causes", "why", "out", "--node", "1")
 
 # Twice the fanout serves 2 more of 39 leaves.
-once(4 + 3, "a change that helps a little gets three runs", "why", scenario(STAR, "fanout = 2"), "--set=overlay.nodes=40")
+file = scenario(STAR, "fanout = 2")
+once(4 + 3, "a change that helps a little gets three runs", "why", file, "--set=overlay.nodes=40")
 
-# Node 1 serves only node 0, so all runs miss equally many deliveries.  Twice the fanout serves the chain up to the crash,
-# which in the first run is at node 2.
-file = scenario("kind = chain\nnodes = 40", f"fanout = 1\n{CRASH}nodes = 2, 39\ncount = 1\n", "replications = 4\nseed = 2")
+# Node 1 serves only node 0, so all runs miss equally many deliveries.  Twice the fanout serves the chain up to the
+# crash, which in the first run is at node 2.
+file = scenario("kind = chain\nnodes = 40", f"fanout = 1\n{CRASH}nodes = 2, 39\ncount = 1\n",
+                "replications = 4\nseed = 2")
 STREAM = "--set=workload.w.source=1", "--set=workload.w.publications=30", "--set=workload.w.interval=1 ms"
 check(re.search(r"^\[protocol] fanout = 2 +24\.3", text("why", file, *STREAM, *PLUGIN), re.M),
       "one run does not rule out a remedy, even if all have the same misses")
