@@ -217,8 +217,8 @@ static bool suits_overlay(const Family *family, const Question *question)
 
 static bool is_taken(const GPtrArray *contenders, const char *name)
 {
-    for (guint i = 0; i < contenders->len; i++)
-        if (strcmp(((const Contender *)contenders->pdata[i])->name, name) == 0)
+    FOR_POINTERS (const Contender, contender, contenders)
+        if (strcmp(contender->name, name) == 0)
             return true;
     return false;
 }

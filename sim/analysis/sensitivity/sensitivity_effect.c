@@ -196,18 +196,16 @@ static bool can_compare(const Variation *variation, Gap gap)
 /* Sets for each variant what the first run suggests for its place in the order. */
 static void orders_screen(bool share, Runs *runs, const Variation *variation, const GArray *gaps, OrderChange *orders)
 {
-    for (guint i = 0; i < gaps->len; i++) {
-        Gap gap = g_array_index(gaps, Gap, i);
-        if (!can_compare(variation, gap))
+    FOR_ITEMS (const Gap, gap, gaps) {
+        if (!can_compare(variation, *gap))
             continue;
 
-        double new = certain_steps(share, runs_ask(runs, variation, gap.lower, 0)->screened[0],
-                                   runs_ask(runs, variation, gap.higher, 0)->screened[0]);
-        Steps old = gap_steps(share, runs, NULL, gap, NEW_SEEDS_FEW);
-        OrderChange order = new < -ROUNDING ? ORDER_REVERSED : order_of(gap, test_of(&old, NULL).mean, new);
-
-        orders[gap.lower] = MIN(orders[gap.lower], order);
-        orders[gap.higher] = MIN(orders[gap.higher], order);
+        double new = certain_steps(share, runs_ask(runs, variation, gap->lower, 0)->screened[0],
+                                   runs_ask(runs, variation, gap->higher, 0)->screened[0]);
+        Steps old = gap_steps(share, runs, NULL, *gap, NEW_SEEDS_FEW);
+        OrderChange order = new < -ROUNDING ? ORDER_REVERSED : order_of(*gap, test_of(&old, NULL).mean, new);
+        orders[gap->lower] = MIN(orders[gap->lower], order);
+        orders[gap->higher] = MIN(orders[gap->higher], order);
     }
 }
 
@@ -331,8 +329,8 @@ static void add_other_shifts(const Sensitivity *sensitivity, Runs *runs, Effect 
 {
     uint32_t count = sensitivity->plan->variant_count;
     g_autofree bool *in_gap = g_new0(bool, count);
-    for (guint i = 0; i < effect->gaps->len; i++)
-        in_gap[g_array_index(effect->gaps, Gap, i).lower] = in_gap[g_array_index(effect->gaps, Gap, i).higher] = true;
+    FOR_ITEMS (const Gap, gap, effect->gaps)
+        in_gap[gap->lower] = in_gap[gap->higher] = true;
 
     for (uint32_t v = 0; v < count; v++) {
         Shift shift;
@@ -374,10 +372,9 @@ static void prefer_ratio(const Sensitivity *sensitivity, Runs *runs, Effect *eff
 static bool require_gaps(Runs *runs, const Effect *effect)
 {
     bool is_new = false;
-    for (guint i = 0; i < effect->gaps->len; i++) {
-        Gap gap = g_array_index(effect->gaps, Gap, i);
-        is_new |= runs_require(runs, effect->variation, gap.lower);
-        is_new |= runs_require(runs, effect->variation, gap.higher);
+    FOR_ITEMS (const Gap, gap, effect->gaps) {
+        is_new |= runs_require(runs, effect->variation, gap->lower);
+        is_new |= runs_require(runs, effect->variation, gap->higher);
     }
     return is_new;
 }
@@ -431,9 +428,9 @@ bool effect_confirm(const Sensitivity *sensitivity, Runs *runs, const GArray *ga
 
 static Shift *effect_shift(const Effect *effect, uint32_t variant)
 {
-    for (guint i = 0; i < effect->shifts->len; i++)
-        if (g_array_index(effect->shifts, Shift, i).variant == variant)
-            return &g_array_index(effect->shifts, Shift, i);
+    FOR_ITEMS (Shift, shift, effect->shifts)
+        if (shift->variant == variant)
+            return shift;
     return NULL;
 }
 

@@ -171,8 +171,8 @@ static void draw_arrow(const Chart *chart, const PlotAxis *axis, const Row *row,
 static void draw_row(Chart *chart, const PlotAxis *axis, const GArray *ticks, const Row *row)
 {
     canvas_layer(chart->canvas, &(CanvasLook){ .stroke = RULE, .width = 0.8 });
-    for (guint i = 0; i < ticks->len; i++) {
-        double x = x_of(chart, axis, g_array_index(ticks, AxisTick, i).at);
+    FOR_ITEMS (const AxisTick, tick, ticks) {
+        double x = x_of(chart, axis, tick->at);
         canvas_line(chart->canvas, x, chart->y, x, chart->y + LINE);
     }
 

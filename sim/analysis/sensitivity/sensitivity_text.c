@@ -5,6 +5,7 @@
 
 #include "analysis/sensitivity/sensitivity_runs.h"
 #include "core/declared.h"
+#include "core/intern.h"
 #include "core/metric_text.h"
 #include "report/format/json.h"
 #include "report/format/layout.h"
@@ -19,11 +20,6 @@ enum {
     MAX_PAIRS_NAMED = 4,
     MAX_VALUE_WIDTH = 16, /* the change of a longer value is told in words, such as "doubled" */
 };
-
-static const Effect *effect_at(const Sensitivity *sensitivity, guint i)
-{
-    return &g_array_index(sensitivity->found, Effect, i);
-}
 
 char *sensitivity_value(const char *metric, Reading reading)
 {
@@ -59,10 +55,8 @@ static const char *mark_partial(Document *document, const char *metric, Reading 
 static char *label_of(const Sensitivity *sensitivity, guint metric)
 {
     g_autofree char *declared = measure_label(sensitivity->metrics[metric]);
-    GString *label = g_string_new(declared);
-    if (sensitivity->window)
-        g_string_replace(label, HEADLINE_ANY_WINDOW, sensitivity->window, 0);
-    return g_string_free(label, FALSE);
+    return sensitivity->window ? layout_replace(declared, HEADLINE_ANY_WINDOW, sensitivity->window)
+                               : g_steal_pointer(&declared);
 }
 
 /* ---- the result as written ---- */
@@ -134,9 +128,9 @@ static Table *table_of(Document *document, const Sensitivity *sensitivity, guint
     table_column(table, 'r', label, "before");
     table_column(table, 'r', label, "after");
 
-    for (guint i = 0; i < sensitivity->found->len; i++)
-        if (effect_at(sensitivity, i)->metric == metric)
-            add_row(document, table, sensitivity, effect_at(sensitivity, i));
+    FOR_ITEMS (const Effect, effect, sensitivity->found)
+        if (effect->metric == metric)
+            add_row(document, table, sensitivity, effect);
     return table_rows(table) ? g_steal_pointer(&table) : NULL;
 }
 
@@ -222,9 +216,8 @@ static void explain_rows(Document *document, const Sensitivity *sensitivity)
     g_autoptr(GPtrArray) unwritten = g_ptr_array_new();
     for (const Sensitivity *answer = sensitivity; answer; answer = answer->latency) {
         FOR_ITEMS (const Effect, effect, answer->found) {
-            const char *key = effect->variation->key;
-            if (!effect_varied(effect)->written && !g_ptr_array_find_with_equal_func(unwritten, key, g_str_equal, NULL))
-                g_ptr_array_add(unwritten, (gpointer)key);
+            if (!effect_varied(effect)->written)
+                intern_add_once(unwritten, effect->variation->key);
 
             const Shift *shift = &g_array_index(effect->shifts, Shift, 0);
             g_autofree char *setting = setting_text(effect);
@@ -392,8 +385,8 @@ static void add_findings(JsonBuilder *json, const Sensitivity *sensitivity)
     }
 
     json_add(json, "] keys: [");
-    for (guint i = 0; i < sensitivity->found->len; i++)
-        add_effect(json, sensitivity, effect_at(sensitivity, i));
+    FOR_ITEMS (const Effect, effect, sensitivity->found)
+        add_effect(json, sensitivity, effect);
     json_add(json, "]");
 
     add_keys(json, "tried", sensitivity->tried);

@@ -44,8 +44,8 @@ static GPtrArray *columns_new(const MissTable *table, GapCounts *total)
 static void add_row(Table *rows, const GPtrArray *columns, GapCause cause)
 {
     table_add(rows, cause < GAP_CAUSES ? causes[cause].words : "never received");
-    for (guint i = 0; i < columns->len; i++) {
-        const GapCounts *gaps = &((const MissColumn *)columns->pdata[i])->overall.gaps;
+    FOR_POINTERS (const MissColumn, column, columns) {
+        const GapCounts *gaps = &column->overall.gaps;
         table_take(rows, why_percent_text((double)open_count(gaps, cause) / (double)gaps->all));
     }
 }
@@ -113,10 +113,10 @@ void gap_table_add(Document *document, const MissTable *table, const WhyQuestion
     g_autofree char *heading = g_strconcat("% of the deliveries", selection, " missed while down", NULL);
     Table *rows = table_new("");
     table_column(rows, 'l', "cause", "");
-    for (guint i = 0; i < columns->len; i++) {
-        uint32_t variant = ((const MissColumn *)columns->pdata[i])->variant;
-        g_autofree char *name = columns->len > 1 ? layout_variant(plan_variant_label(table->plan, variant), variant)
-                                                 : why_variant_text(table->plan, variant, "in ");
+    FOR_POINTERS (const MissColumn, column, columns) {
+        g_autofree char *name = columns->len > 1
+                                    ? layout_variant(plan_variant_label(table->plan, column->variant), column->variant)
+                                    : why_variant_text(table->plan, column->variant, "in ");
         table_column(rows, 'r', heading, name);
     }
 

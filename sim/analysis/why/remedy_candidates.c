@@ -32,11 +32,9 @@ static const Edit over_connections = { .section = "protocol", .key = "over", .va
 static void candidate_add(GArray *candidates, const char *verb, KeyFactKind fact, Edit edit, const char *effect)
 {
     edit.value = g_intern_string(edit.value);
-    for (guint i = 0; i < candidates->len; i++) {
-        const Edit *known = &g_array_index(candidates, RemedyCandidate, i).edit;
-        if (known->value == edit.value && edits_have_same_key(known, &edit))
+    FOR_ITEMS (const RemedyCandidate, known, candidates)
+        if (known->edit.value == edit.value && edits_have_same_key(&known->edit, &edit))
             return;
-    }
 
     g_array_append_vals(candidates, &(RemedyCandidate){ edit, verb, fact, effect, false }, 1);
 }
@@ -357,9 +355,9 @@ GArray *remedy_candidates(const Scenario *scenario, const MissColumn *column, co
 
 static RemedyCandidate timer_candidate(const char *key, SimTime time, const char *effect)
 {
-    g_autofree char *value = format_duration(time);
-    return (RemedyCandidate){ .edit = { .section = "protocol", .key = key, .value = g_intern_string(value) },
-                              .effect = effect };
+    return (RemedyCandidate){
+        .edit = { .section = "protocol", .key = key, .value = intern_taken(format_duration(time)) }, .effect = effect
+    };
 }
 
 bool remedy_faster_timers(const Scenario *scenario, const MissColumn *column, RemedyCandidate *timeout,
@@ -423,12 +421,10 @@ bool remedy_longer_run(const Scenario *scenario, const MissColumn *column, Remed
         return false;
 
     SimTime twice = 2 * MIN(column->overall.length, SIM_NEVER / 2);
-    g_autofree char *value = format_duration(round_time_after(twice - 1));
+    const char *value = intern_taken(format_duration(round_time_after(twice - 1)));
     const char *key = scenario->settings.duration >= 0 ? "duration" : "drain";
-    *candidate = (RemedyCandidate){ { .section = "scenario", .key = key, .value = g_intern_string(value) },
+    *candidate = (RemedyCandidate){ { .section = "scenario", .key = key, .value = value },
                                     "raise",
-                                    0,
-                                    "the run lasts longer",
-                                    false };
+                                    .effect = "the run lasts longer" };
     return true;
 }

@@ -188,8 +188,8 @@ static void add_scope(Document *document, const Remedies *remedies, const WhyQue
 static void add_early_stop(Document *document, const Remedies *remedies)
 {
     guint fewest = remedies->runs;
-    for (guint i = 0; i < remedies->helpful->len; i++)
-        fewest = MIN(fewest, ((const Remedy *)remedies->helpful->pdata[i])->runs);
+    FOR_POINTERS (const Remedy, remedy, remedies->helpful)
+        fewest = MIN(fewest, remedy->runs);
 
     if (fewest < remedies->runs)
         document_line(document, "A change was clear after %u of the %u runs; --force repeats all.", fewest,

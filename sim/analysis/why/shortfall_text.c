@@ -103,10 +103,10 @@ static void add_drops(Document *document, const Shortfall *shortfall, const Shor
 {
     g_autoptr(Table) table = table_new("lr");
     table_row(table, "what happened", "number", NULL);
-    for (guint i = 0; i < shortfall->drops->len; i++) {
-        double count = shortfall_count(shortfall, row, shortfall->drops->pdata[i], NULL);
+    FOR_POINTERS (const char, metric, shortfall->drops) {
+        double count = shortfall_count(shortfall, row, metric, NULL);
         if (count > 0) {
-            table_take(table, measure_label(shortfall->drops->pdata[i]));
+            table_take(table, measure_label(metric));
             table_take(table, mean_count_text(count));
         }
     }

@@ -24,11 +24,6 @@ typedef struct {
     double longest;     /* the value at the right end */
 } Drawing;
 
-static const StackedBar *bar_at(const StackedBars *chart, guint i)
-{
-    return &g_array_index(chart->bars, StackedBar, i);
-}
-
 static double total_of(const StackedBars *chart, const StackedBar *bar)
 {
     double total = 0;
@@ -55,8 +50,8 @@ static char *number_of(const StackedBars *chart, double value)
 
 static bool is_visible(const Drawing *drawing, guint part)
 {
-    for (guint i = 0; i < drawing->chart->bars->len; i++)
-        if (bar_at(drawing->chart, i)->parts[part] >= drawing->longest / VISIBLE_DIVISOR)
+    FOR_ITEMS (const StackedBar, bar, drawing->chart->bars)
+        if (bar->parts[part] >= drawing->longest / VISIBLE_DIVISOR)
             return true;
     return false;
 }
@@ -155,7 +150,7 @@ double stacked_bars_draw(Canvas *canvas, const StackedBars *chart, double y)
     double bottom = drawing.y + ROW * chart->bars->len;
     axis_draw(&drawing, bottom);
     for (guint i = 0; i < chart->bars->len; i++)
-        bar_draw(&drawing, bar_at(chart, i), drawing.y + ROW * (i + 0.5));
+        bar_draw(&drawing, &g_array_index(chart->bars, StackedBar, i), drawing.y + ROW * (i + 0.5));
     return bottom + 38;
 }
 

@@ -76,8 +76,7 @@ static void add_causes(JsonBuilder *json, const Why *why)
         if (c != CAUSE_OTHER && why->causes[c])
             json_object_set_int_member(causes, cause_name(c), (gint64)why->causes[c]);
 
-    for (int i = 0; i < (int)why->suspects->len; i++) {
-        const Suspect *suspect = why_suspect(why, i);
+    FOR_ITEMS (const Suspect, suspect, why->suspects) {
         const char *name = name_of_cause(suspect->cause, suspect);
         if (suspect->cause != CAUSE_OTHER || !suspect->indirect)
             continue;

@@ -77,9 +77,8 @@ static bool is_several(const Section *section, const char *key)
 
 static bool has_split_publications(const Samples *samples, const GArray *rows)
 {
-    for (guint i = 0; i < rows->len; i++) {
-        RowId row = group_row(rows, i);
-        g_autoptr(GPtrArray) streams = settings_sections(settings_of(samples, row), "workload");
+    FOR_ITEMS (const RowId, row, rows) {
+        g_autoptr(GPtrArray) streams = settings_sections(settings_of(samples, *row), "workload");
         for (guint w = 0; w < streams->len; w++)
             if (is_several(streams->pdata[w], "packets") || is_several(streams->pdata[w], "packet-groups"))
                 return true;

@@ -116,9 +116,8 @@ void document_abridge_fields(Document *document, guint count, const Document *br
 
 void document_keep_whole(Document *document)
 {
-    const GPtrArray *blocks = current_section(document)->blocks;
-    for (guint i = 0; i < blocks->len; i++)
-        g_clear_pointer(&((Block *)blocks->pdata[i])->brief, g_ptr_array_unref);
+    FOR_POINTERS (Block, block, current_section(document)->blocks)
+        g_clear_pointer(&block->brief, g_ptr_array_unref);
 }
 
 void document_title(Document *document, const char *format, ...)

@@ -180,13 +180,12 @@ static bool is_needed(const DocumentSection *section, guint index, const GPtrArr
 static void write_notes(GString *out, const DocumentSection *section, guint index, const GPtrArray *notes, guint width)
 {
     guint written = 0;
-    for (guint i = 0; i < notes->len; i++) {
-        if (!is_needed(section, index, notes, notes->pdata[i]))
+    FOR_POINTERS (const ResultNotice, note, notes) {
+        if (!is_needed(section, index, notes, note))
             continue;
-
         if (written++ == 0)
             begin_block(out);
-        write_note(out, notes->pdata[i], width);
+        write_note(out, note, width);
     }
 }
 

@@ -27,8 +27,8 @@ const char *written_or_default(const Section *section, const char *key)
 guint written_count_role(const Ini *settings, MessagingRole role)
 {
     guint count = 0;
-    for (guint i = 0; i < settings->sections->len; i++) {
-        const KindRole *declared = section_role(((const Section *)settings->sections->pdata[i])->kind);
+    FOR_SECTIONS (section, settings->sections) {
+        const KindRole *declared = section_role(section->kind);
         count += declared && declared->role == role;
     }
     return count;

@@ -202,9 +202,15 @@ char *layout_without_marks(const char *text)
     return g_string_free(out, FALSE);
 }
 
+char *layout_replace(const char *text, const char *old, const char *new)
+{
+    GString *out = g_string_new(text);
+    g_string_replace(out, old, new, 0);
+    return g_string_free(out, FALSE);
+}
+
 char *layout_prose(const char *text)
 {
-    g_autoptr(GString) joined = g_string_new(text);
-    g_string_replace(joined, " %", NO_BREAK "%", 0);
-    return table_clean_unbroken(joined->str);
+    g_autofree char *joined = layout_replace(text, " %", NO_BREAK "%");
+    return table_clean_unbroken(joined);
 }

@@ -60,3 +60,5 @@ char *layout_without_marks(const char *text);
 
 /* Replaces control characters, and keeps a percent sign on the line of its number.  Free the result. */
 char *layout_prose(const char *text);
+/* Returns a copy of `text` with `new` in place of each `old`.  Free it. */
+char *layout_replace(const char *text, const char *old, const char *new);

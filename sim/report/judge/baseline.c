@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "report/format/layout.h"
 #include "report/judge/baseline.h"
 
 #include "core/error.h"
@@ -25,9 +26,7 @@ static bool find_variant(const Samples *samples, const char *name, Baseline *bas
 static char *without_blanks(const char *text)
 {
     g_autofree char *clean = table_clean(text);
-    GString *letters = g_string_new(clean);
-    g_string_replace(letters, " ", "", 0);
-    return g_string_free(letters, FALSE);
+    return layout_replace(clean, " ", "");
 }
 
 static bool find_value(const Samples *samples, const char *name, Baseline *baseline, GError **error)

@@ -6,9 +6,7 @@
 char *decision_time_text(SimTime time)
 {
     g_autofree char *exact = format_duration(time);
-    GString *text = g_string_new(exact);
-    g_string_replace(text, " ", NO_BREAK, 0);
-    return g_string_free(text, FALSE);
+    return layout_replace(exact, " ", NO_BREAK);
 }
 
 char *decision_text(Decision decision, const char *base, const char *other)

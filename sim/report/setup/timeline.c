@@ -78,8 +78,8 @@ static double earliest_start(const Ini *settings)
 {
     double start = NAN;
     g_autoptr(GPtrArray) sections = settings_sections(settings, "workload");
-    for (guint i = 0; i < sections->len; i++)
-        start = fmin(start, fmax(seconds_of(settings, ((const Section *)sections->pdata[i])->title, "start"), 0));
+    FOR_SECTIONS (section, sections)
+        start = fmin(start, fmax(seconds_of(settings, section->title, "start"), 0));
     return start;
 }
 

@@ -2,6 +2,8 @@
 /* Describes a variant that has no phrase of its own, by what the other variants change. */
 #include "report/setup/sentences.h"
 
+#include "report/format/layout.h"
+
 enum { MAX_CONTRASTS = 3 };
 
 /* Links and nodes exist without their sections. */
@@ -66,8 +68,7 @@ static char *unchanged_text(const Description *setup, const GArray *differing, g
     if (!texts->len)
         return g_strdup("the common settings");
 
-    g_ptr_array_add(texts, NULL);
-    g_autofree char *line = g_strjoinv("; ", (char **)texts->pdata);
+    g_autofree char *line = layout_join(texts, "; ", "; ");
     return phrase_unbroken(line);
 }
 

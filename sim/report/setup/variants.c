@@ -401,19 +401,18 @@ static GArray *differing_keys(const Description *setup, const GArray *variants)
 static void add_differences(const Description *setup, const GArray *variants, const GPtrArray *all)
 {
     g_autoptr(GArray) differing = differing_keys(setup, variants);
-    for (guint d = 0; d < differing->len; d++) {
-        SettingDifference difference = g_array_index(differing, SettingDifference, d);
-        const Section *section = difference.section;
-        if (!difference.key)
+    FOR_ITEMS (const SettingDifference, difference, differing) {
+        const Section *section = difference->section;
+        if (!difference->key)
             continue;
 
-        g_autoptr(GPtrArray) values = values_of(setup->samples, variants, section, difference.key);
+        g_autoptr(GPtrArray) values = values_of(setup->samples, variants, section, difference->key);
         g_autofree char *name = g_strconcat("the ", section->kind, " is named \"", section->name, "\"", NULL);
         for (guint i = 0; i < variants->len; i++) {
             guint variant = g_array_index(variants, guint, i);
             GArray *items = all->pdata[variant];
-            if (values->pdata[i] && !difference.is_unmatched) {
-                add_setting(items, setup, variant, section->title, difference.key, values);
+            if (values->pdata[i] && !difference->is_unmatched) {
+                add_setting(items, setup, variant, section->title, difference->key, values);
             } else if (values->pdata[i] && !has_item(items, &(Item){ .identity = name }, false)) {
                 Item item = { phrase_unbroken(name), g_strdup(name), TOPIC_COUNT, false, NULL };
                 g_array_append_val(items, item);
@@ -443,10 +442,10 @@ static void tell_apart(const Description *setup, const GPtrArray *all, GHashTabl
 static bool builds_on(const GArray *items, const GArray *base)
 {
     guint kept = 0;
-    for (guint i = 0; i < base->len; i++) {
-        if (!has_item(items, &g_array_index(base, Item, i), true))
+    FOR_ITEMS (const Item, item, base) {
+        if (!has_item(items, item, true))
             return false;
-        kept += has_item(items, &g_array_index(base, Item, i), false);
+        kept += has_item(items, item, false);
     }
     return kept < items->len;
 }

@@ -83,9 +83,8 @@ GPtrArray *account_senders(const Samples *samples, RowId row)
     GPtrArray *senders = g_ptr_array_new();
     const GPtrArray *sections = settings_of(samples, row)->sections;
     FOR_SECTIONS (section, sections) {
-        const char *name = item_of(section) ? g_intern_string(section->name) : NULL;
-        if (name && plans_items(samples, row, name) && !g_ptr_array_find(senders, name, NULL))
-            g_ptr_array_add(senders, (gpointer)name);
+        if (item_of(section) && plans_items(samples, row, section->name))
+            intern_add_once(senders, section->name);
     }
     return senders;
 }

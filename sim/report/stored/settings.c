@@ -260,8 +260,8 @@ static void include(Ini *shared, const Ini *other, bool is_first)
         if (!to)
             to = ini_add(shared, from);
 
-        for (guint e = 0; e < from->entries->len; e++) {
-            Entry entry = g_array_index(from->entries, Entry, e);
+        FOR_ENTRIES (written, from) {
+            Entry entry = *written;
             if (!is_first)
                 entry.value = NULL;
             if (!section_entry(to, entry.key))
@@ -311,11 +311,9 @@ GArray *settings_differing(const Samples *samples, const GArray *variants)
         first = first ? first : settings;
 
         g_autoptr(GArray) differences = settings_differences(first, settings, MATCH_BY_NAME);
-        for (guint d = 0; d < differences->len; d++) {
-            SettingDifference difference = g_array_index(differences, SettingDifference, d);
-            if (g_hash_table_add(seen, g_strjoin(".", difference.section->title, difference.key, NULL)))
-                g_array_append_val(all, difference);
-        }
+        FOR_ITEMS (const SettingDifference, difference, differences)
+            if (g_hash_table_add(seen, g_strjoin(".", difference->section->title, difference->key, NULL)))
+                g_array_append_vals(all, difference, 1);
     }
     return all;
 }
@@ -325,9 +323,9 @@ GArray *settings_differing(const Samples *samples, const GArray *variants)
 GPtrArray *settings_sections(const Ini *settings, const char *kind)
 {
     GPtrArray *found = g_ptr_array_new();
-    for (guint i = 0; i < settings->sections->len; i++)
-        if (g_str_equal(((const Section *)settings->sections->pdata[i])->kind, kind))
-            g_ptr_array_add(found, settings->sections->pdata[i]);
+    FOR_POINTERS (Section, section, settings->sections)
+        if (g_str_equal(section->kind, kind))
+            g_ptr_array_add(found, section);
 
     return found;
 }

@@ -69,6 +69,9 @@ bool sweep_value_is_filler(const Samples *samples, guint point, guint key);
 /* The name of a key within its section; its full name if another swept key would have the same. */
 const char *sweep_unique_name(const Samples *samples, guint key);
 
+/* Returns "failure storm" for "failure.storm.at", if `dot` points to the dot before the key.  Free it. */
+char *sweep_section_title(const char *path, const char *dot);
+
 /* Returns the paths of all swept keys, in the order of the stored points.  Free them with g_strfreev(). */
 char **sweep_paths(const Samples *samples);
 

@@ -47,8 +47,7 @@ static Nouns nouns_of(const Samples *samples, const SweepKey *key)
     if (!g_str_has_prefix(key->key, "failure.") || dot == strchr(key->key, '.'))
         return nouns;
 
-    g_autofree char *title = g_strndup(key->key, (gsize)(dot - key->key));
-    title[strlen("failure")] = ' ';
+    g_autofree char *title = sweep_section_title(key->key, dot);
     if (!settings_entry(settings_shared(samples, NULL), title, DOMAINS_KEY))
         return nouns;
 

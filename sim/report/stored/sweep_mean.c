@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "core/intern.h"
 #include "report/format/layout.h"
 #include "scenario/cases.h"
 
@@ -36,10 +37,8 @@ const char *sweep_cell_text(const Samples *samples, guint point, guint key)
 
 const char *sweep_prose_text(const SweepKey *key, const SweepValue *value)
 {
-    g_autoptr(GString) text = g_string_new(sweep_short_text(key, value));
-    if (key->numeric && !strchr(text->str, '('))
-        g_string_replace(text, " ", NO_BREAK, 0);
-    return g_intern_string(text->str);
+    const char *text = sweep_short_text(key, value);
+    return intern_taken(key->numeric && !strchr(text, '(') ? layout_replace(text, " ", NO_BREAK) : g_strdup(text));
 }
 
 char *sweep_column_heading(const SweepKey *key)

@@ -81,10 +81,7 @@ static Presence presence_in(const Ini *settings, const char *path)
     if (!dot)
         return KEY_ALWAYS_APPLIES;
 
-    g_autofree char *title = g_strndup(path, (gsize)(dot - path));
-    char *separator = strchr(title, '.');
-    if (separator)
-        *separator = ' ';
+    g_autofree char *title = sweep_section_title(path, dot);
 
     const Section *section = settings_section(settings, title);
     if (!section || !section_entry(section, dot + 1))

@@ -4,7 +4,9 @@
 #include <string.h>
 
 #include "core/declared.h"
+#include "core/intern.h"
 #include "report/exposure/written.h"
+#include "report/format/layout.h"
 #include "scenario/sections.h"
 
 /* A key such as failure.storm.at.  `name` and `kind` may be NULL. */
@@ -122,9 +124,7 @@ const char *sweep_model_heading(const char *path, KeyFactKind fact)
         return NULL;
 
     g_autofree char *name = g_strndup(first + 1, (gsize)(last - first - 1));
-    g_autoptr(GString) heading = g_string_new(declared);
-    g_string_replace(heading, "{name}", name, 1);
-    return g_intern_string(heading->str);
+    return intern_taken(layout_replace(declared, "{name}", name));
 }
 
 char *sweep_title(const char *path, const char *kind, bool names_section)

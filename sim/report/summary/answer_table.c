@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The table of `[scenario] answer`, which replaces the default tables. */
+#include "core/each.h"
 #include "core/intern.h"
 #include "core/units.h"
 #include "report/answer/answer.h"
@@ -57,8 +58,8 @@ GPtrArray *summary_answer_metrics(const Samples *samples, bool by_sender)
 static const char *caption_of(const Samples *samples, const GPtrArray *columns)
 {
     g_autoptr(GPtrArray) nouns = g_ptr_array_new();
-    for (guint c = 0; c < columns->len; c++) {
-        const char *metric = ((const SummaryColumn *)columns->pdata[c])->metric;
+    FOR_POINTERS (const SummaryColumn, column, columns) {
+        const char *metric = column->metric;
         g_autofree char *noun = measure_noun(headline_ratio_period(samples, metric) ? "delivery_ratio" : metric);
         intern_add_once(nouns, account_words(samples, noun));
     }

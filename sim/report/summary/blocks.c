@@ -132,8 +132,8 @@ static void add_table(Document *document, const Summary *summary, const SummaryT
 
 static bool has_subject(const Summary *summary, const char *subject)
 {
-    for (guint i = 0; i < summary->tables->len; i++)
-        if (g_strcmp0(((const SummaryTable *)summary->tables->pdata[i])->subject, subject) == 0)
+    FOR_POINTERS (const SummaryTable, table, summary->tables)
+        if (g_strcmp0(table->subject, subject) == 0)
             return true;
     return false;
 }
@@ -159,9 +159,9 @@ void summary_add_details(Document *document, const Summary *summary)
 static const SummaryTable *first_table(const Summary *summary)
 {
     g_assert(summary->tables->len > 0);
-    for (guint i = 0; i < summary->tables->len; i++)
-        if (((const SummaryTable *)summary->tables->pdata[i])->is_headline)
-            return summary->tables->pdata[i];
+    FOR_POINTERS (SummaryTable, table, summary->tables)
+        if (table->is_headline)
+            return table;
     return summary->tables->pdata[0];
 }
 

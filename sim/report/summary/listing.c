@@ -103,11 +103,9 @@ static void add_metric_table(Listing *listing, guint metric)
 static void add_each_once(Listing *listing, const GArray *chosen)
 {
     g_autoptr(GHashTable) added = g_hash_table_new(NULL, NULL);
-    for (guint i = 0; i < chosen->len; i++) {
-        guint metric = g_array_index(chosen, guint, i);
-        if (g_hash_table_add(added, GUINT_TO_POINTER(metric)))
-            add_metric_table(listing, metric);
-    }
+    FOR_ITEMS (const guint, metric, chosen)
+        if (g_hash_table_add(added, GUINT_TO_POINTER(*metric)))
+            add_metric_table(listing, *metric);
 
     if (listing->summary.samples->variants->len > 1)
         document_closing(listing->document, "'banyan compare' with the same --metric tests the differences.");

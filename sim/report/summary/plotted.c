@@ -51,8 +51,8 @@ static void add_metrics_of_plot(const Samples *samples, const Section *plot, GAr
 
 static bool is_in_a_table(const Summary *summary, const char *metric)
 {
-    for (guint i = 0; i < summary->tables->len; i++)
-        if (columns_have(((const SummaryTable *)summary->tables->pdata[i])->columns, metric))
+    FOR_POINTERS (const SummaryTable, table, summary->tables)
+        if (columns_have(table->columns, metric))
             return true;
     return false;
 }
