@@ -22,13 +22,11 @@ static void add_arrivals(JsonBuilder *json, const LiveWorld *world, const RunRes
     g_autofree double *at = g_new(double, world->nodes);
     g_autofree int *by = g_new(int, world->nodes);
     for (uint32_t i = 0; i < world->nodes; i++) at[i] = by[i] = -1;
-    for (guint i = 0; i < result->deliveries->len; i++) {
-        const DeliveryRow *row = &g_array_index(result->deliveries, DeliveryRow, i);
+    FOR_ITEMS (const DeliveryRow, row, result->deliveries) {
         at[row->node] = (double)(row->delivered - row->published) / SIM_MS;
         by[row->node] = row->sender == NODE_NONE ? -1 : (int)row->sender;
     }
-    for (guint i = 0; i < result->arrivals->len; i++) {
-        const ArrivalRow *row = &g_array_index(result->arrivals, ArrivalRow, i);
+    FOR_ITEMS (const ArrivalRow, row, result->arrivals) {
         if (!g_str_equal(row->reason, ARRIVAL_RELAY)) continue;
         at[row->node] = (double)(row->delivered - row->published) / SIM_MS;
         if (row->sender != NODE_NONE) by[row->node] = (int)row->sender;
@@ -88,7 +86,7 @@ static void add_about(JsonBuilder *json, const LiveWorld *world, const Plan *pla
 
     const Section *section = ini_section(world->text, section_kind("variant"), plan->variants[variant]);
     for (guint i = 0; section && i < section->entries->len; i++) {
-        const Entry *entry = &g_array_index(section->entries, Entry, i);
+        const Entry *entry = entry_at(section, i);
         g_autofree char *setting = g_strdup_printf("%s = %s", entry->key, entry->value);
         bool is_look = params_find(variant_params, entry->key) != NULL;
         if (!is_look && !g_hash_table_contains(told, entry->key) && tells_apart(world, plan, variant, entry))
@@ -105,8 +103,7 @@ static void add_roles(JsonBuilder *json, const Scenario *scenario, const RunResu
                                          "protocol.kind = tree and protocol.spanning != random");
     json_add(json, "hasBrokers: %b, repairs: %b, hasSameTree: %b, core: [",
              core_key(scenario->protocol.variant) != NULL, protocol->detects && protocol->fixed_overlay, has_same_tree);
-    for (guint i = 0; i < result->memberships->len; i++) {
-        const MembershipRow *row = &g_array_index(result->memberships, MembershipRow, i);
+    FOR_ITEMS (const MembershipRow, row, result->memberships) {
         const NodeSet *set = node_set_named(scenario->sets, row->nodes);
         if (set && set->tier == TIER_CORE) json_add(json, "%d", row->node);
     }
@@ -136,10 +133,8 @@ char *live_answer_world(const LiveWorld *world, const Plan *plan, const GPtrArra
     for (guint i = 0; i < results->len; i++) {
         const RunResult *result = results->pdata[i];
         json_add(json, "{ name: %s, links: [", plan->variants[i]);
-        for (guint k = 0; k < result->links->len; k++) {
-            const LinkRow *link = &g_array_index(result->links, LinkRow, k);
+        FOR_ITEMS (const LinkRow, link, result->links)
             json_add(json, "%d, %d", link->a, link->b);
-        }
         json_add(json, "]");
         add_arrivals(json, world, result);
         add_names(json, result);
@@ -171,8 +166,7 @@ static void add_failures(JsonBuilder *json, const LiveWorld *world)
 {
     double latest = -INFINITY;
     json_add(json, "failures: [");
-    for (guint i = 0; i < world->failures->len; i++) {
-        const LiveFailure *failure = &g_array_index(world->failures, LiveFailure, i);
+    FOR_ITEMS (const LiveFailure, failure, world->failures) {
         latest = fmax(latest, live_last_change(failure));
         if (failure->until > 0)
             json_add(json, "[%d, %d, %f, %f]", failure->node, failure->other == NODE_NONE ? -1 : (int)failure->other,
@@ -189,10 +183,8 @@ char *live_answer_spread(const LiveWorld *world, const Plan *plan, guint variant
              result_metric(result, "messages"), result_metric(result, "payload_messages"));
     add_arrivals(json, world, result);
     json_add(json, "late: [");
-    for (guint i = 0; i < result->arrivals->len; i++) {
-        const ArrivalRow *row = &g_array_index(result->arrivals, ArrivalRow, i);
+    FOR_ITEMS (const ArrivalRow, row, result->arrivals)
         if (g_str_equal(row->reason, ARRIVAL_LATE)) json_add(json, "%d", row->node);
-    }
     json_add(json, "]");
     add_non_members(json, world, result, plan->variants[variant]);
     double median = result_metric(result, "latency_p50_ms");

@@ -80,11 +80,9 @@ static bool concerns(const LiveMenu *menu, const char *variant)
 LiveMenu *live_menu_offering(const LiveWorld *world, const char *variant, const char *section, const char *key,
                              const char *value)
 {
-    for (guint i = 0; value && i < world->menus->len; i++) {
-        LiveMenu *menu = &g_array_index(world->menus, LiveMenu, i);
+    FOR_ITEMS (LiveMenu, menu, world->menus)
         if (concerns(menu, variant) && g_strcmp0(menu->section, section) == 0 && g_strcmp0(menu->key, key) == 0)
-            return offers(menu, value) ? menu : NULL;
-    }
+            return value && offers(menu, value) ? menu : NULL;
     return NULL;
 }
 
@@ -126,8 +124,7 @@ static Ini *with_choice(const LiveWorld *world, const Ini *text, const LiveMenu 
 Ini *live_menus_apply(const LiveWorld *world)
 {
     Ini *text = live_text_with(world->own_text, NULL, NULL);
-    for (guint i = 0; i < world->menus->len; i++) {
-        const LiveMenu *menu = &g_array_index(world->menus, LiveMenu, i);
+    FOR_ITEMS (const LiveMenu, menu, world->menus) {
         if (menu->chosen == menu->own) continue;
 
         g_autoptr(Ini) before = text;
@@ -139,11 +136,9 @@ Ini *live_menus_apply(const LiveWorld *world)
 void live_menus_write(JsonBuilder *json, const LiveWorld *world, const char *variant, bool own)
 {
     json_add(json, "%k {", own ? "own" : "setting");
-    for (guint i = 0; i < world->menus->len; i++) {
-        const LiveMenu *menu = &g_array_index(world->menus, LiveMenu, i);
+    FOR_ITEMS (const LiveMenu, menu, world->menus)
         if (concerns(menu, variant))
             json_add(json, "%k %s", menu->variant ? menu->section : menu->key, own ? menu->own : menu->chosen);
-    }
     json_add(json, "}");
 }
 

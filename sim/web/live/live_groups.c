@@ -39,12 +39,13 @@ bool live_groups_adopt(LiveWorld *world, const Plan *original)
 bool *live_members(const LiveWorld *world, const RunResult *result, const char *variant)
 {
     const char *group = group_name(world, variant);
-    bool *is_member = group ? g_new0(bool, world->nodes) : NULL;
-    for (guint i = 0; group && i < result->members->len; i++) {
-        const MemberRow *row = &g_array_index(result->members, MemberRow, i);
+    if (!group)
+        return NULL;
+
+    bool *is_member = g_new0(bool, world->nodes);
+    FOR_ITEMS (const MemberRow, row, result->members)
         if (row->node < world->nodes && g_str_equal(row->name, group))
             is_member[row->node] = true;
-    }
     return is_member;
 }
 

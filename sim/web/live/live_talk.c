@@ -14,11 +14,8 @@ static bool is_failure(const Section *section) { return strcmp(section->kind, "f
 char *live_talk_text(const LiveWorld *world)
 {
     GString *out = g_string_new(LIVE_TEXT_HEAD);
-    const GPtrArray *sections = world->text->sections;
-    for (guint i = 0; i < sections->len; i++) {
-        const Section *section = sections->pdata[i];
+    FOR_SECTIONS (section, world->text->sections)
         live_text_write(out, section, strcmp(section->kind, "scenario") == 0 ? "replications = 1\n" : "");
-    }
     return g_string_free(out, FALSE);
 }
 
@@ -53,8 +50,7 @@ static void remove_keys(const Section *section, const char *prefix)
 void live_talk_restore(Ini *text, const char *name, double after)
 {
     g_autofree char *time = digits_format("%.10g ms", after), *path = g_strdup_printf("failure.%s.", name);
-    for (guint i = 0; i < text->sections->len; i++) {
-        const Section *section = text->sections->pdata[i];
+    FOR_SECTIONS (section, text->sections) {
         const char *prefix = is_failure(section) && g_strcmp0(section->name, name) == 0 ? "" : path;
         g_autofree char *kind = g_strconcat(prefix, "kind", NULL), *until = g_strconcat(prefix, "until", NULL);
         g_autofree char *length = g_strconcat(prefix, "recover-after", NULL);

@@ -43,8 +43,7 @@ static void add_totals(JsonBuilder *json, const Samples *samples, guint variant)
     g_autoptr(GPtrArray) senders = account_senders(samples, (RowId){ variant, 0 });
     g_autoptr(GPtrArray) states = account_states(samples);
     json_add(json, "senders: [");
-    for (guint i = 0; i < senders->len; i++) {
-        const char *sender = senders->pdata[i];
+    FOR_POINTERS (const char, sender, senders) {
         json_add(json, "{ name: %s, item: %s", sender, account_item(samples, (RowId){ variant, 0 }, sender));
         add_counts(json, samples, variant, states, sender);
         json_add(json, "}");
@@ -112,7 +111,5 @@ char *live_answer_talk(const LiveWorld *world, const Plan *plan, const char *res
     json_add(json, "}");
 
     g_autofree char *text = json_end(json);
-    if (!samples->error)
-        return g_steal_pointer(&text);
-    return g_propagate_error(error, g_steal_pointer(&samples->error)), NULL;
+    return page_pass_on_error(samples, error) ? NULL : g_steal_pointer(&text);
 }

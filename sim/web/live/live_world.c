@@ -184,10 +184,8 @@ static void undo_later_changes(LiveWorld *world, NodeId node, NodeId other, doub
 static uint32_t nodes_down(const LiveWorld *world)
 {
     uint32_t down = 0;
-    for (guint i = 0; i < world->failures->len; i++) {
-        const LiveFailure *failure = &g_array_index(world->failures, LiveFailure, i);
+    FOR_ITEMS (const LiveFailure, failure, world->failures)
         down += failure->other == NODE_NONE && isinf(failure->until);
-    }
     return down;
 }
 
@@ -589,8 +587,7 @@ static void fix_overlays(LiveWorld *world, const Plan *original)
 /* Returns the lowest source of the first workload that names its sources; 0 if there is none. */
 static NodeId source_of(const Scenario *scenario)
 {
-    for (guint i = 0; i < scenario->workloads->len; i++) {
-        const Part *workload = scenario->workloads->pdata[i];
+    FOR_PARTS (workload, scenario->workloads) {
         PublishSchedule schedule;
         bool publishes = publish_schedule(workload->variant, workload->config, &schedule);
         g_autoptr(GArray) sources = publishes ? nodes_fixed(scenario, schedule.sources) : NULL;

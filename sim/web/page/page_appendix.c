@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The appendix of a report: further tables, and all that is needed to repeat the study. */
+#include "core/each.h"
 #include "experiment/database/database.h"
 #include "report/stored/headline.h"
 #include "report/stored/joined.h"
@@ -14,11 +15,9 @@
 static GArray *further_metrics(const Page *page)
 {
     GArray *further = g_array_new(FALSE, FALSE, sizeof(guint));
-    for (guint i = 0; i < page->chosen->len; i++) {
-        guint metric = g_array_index(page->chosen, guint, i);
-        if (!page_find_column(page->summary, samples_metric(page->samples, metric)))
-            g_array_append_val(further, metric);
-    }
+    FOR_ITEMS (const guint, metric, page->chosen)
+        if (!page_find_column(page->summary, samples_metric(page->samples, *metric)))
+            g_array_append_val(further, *metric);
     return further;
 }
 

@@ -11,6 +11,7 @@
  *
  * Times are in ns; an end of -1 means the end of the run.  figure/sequence/chart.h explains the fields.
  */
+#include "core/each.h"
 #include "report/answer/answer.h"
 #include "figure/plot_parts.h"
 #include "web/page/page_private.h"
@@ -25,8 +26,7 @@ enum { LEAST_ROWS = 200 };      /* each chart may have this many rows, even if t
 static void add_columns(JsonBuilder *json, const Chart *chart)
 {
     json_add(json, "columns: [");
-    for (guint i = 0; i < chart->columns->len; i++) {
-        const ChartColumn *column = chart_column_at(chart, i);
+    FOR_POINTERS (const ChartColumn, column, chart->columns) {
         g_autofree char *number = g_strdup_printf("%lu", chart_number(chart, column->node));
         json_add(json, "{ node: %d, number: %s, names: [", column->node, number);
         for (guint k = 0; k < column->names->len; k++) json_add(json, "%s", column->names->pdata[k]);
@@ -53,8 +53,7 @@ static void add_rows(JsonBuilder *json, const Chart *chart, guint count)
 static void add_marks(JsonBuilder *json, const Chart *chart, SimTime last)
 {
     json_add(json, "marks: [");
-    for (guint i = 0; i < chart->marks->len; i++) {
-        const ChartMark *mark = chart_mark(chart, i);
+    FOR_ITEMS (const ChartMark, mark, chart->marks) {
         const char *label = mark->kind >= CHART_OUTAGE ? mark->text : "";
         if (mark->begin <= last)
             json_add(json, "[%d, %d, %t, %t, %s]", mark->kind, mark->column, mark->begin, mark->end, label);
@@ -81,12 +80,10 @@ static void add_part(JsonBuilder *json, const Chart *figure)
 /* Returns the [plot] section that asks for a sequence chart of this variant, or else the default. */
 static PlotAsk ask_for(const Samples *samples, const GPtrArray *asked, guint variant)
 {
-    for (guint i = 0; i < asked->len; i++) {
-        const PlotAsk *ask = asked->pdata[i];
+    FOR_POINTERS (const PlotAsk, ask, asked)
         if (ask->make == plot_sequence && (ask->of ? samples_find(samples->variants, ask->of) : 0) == (int)variant)
             return (PlotAsk){ .from = ask->from, .until = ask->until, .transport = ask->transport,
                               .nodes = ask->nodes };
-    }
     return (PlotAsk){ .from = -1, .until = -1 };
 }
 

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Chooses the metrics of a report: the first for the chart of the replay, the others for the appendix. */
+#include "core/each.h"
 #include "figure/plot_parts.h"
 #include "report/answer/answer.h"
 #include "report/stored/account.h"
@@ -52,8 +53,7 @@ static const char *stand_in(Samples *samples, guint metric)
 /* Replaces metrics by those of the summary, unless `chosen` has these already. */
 static void use_stand_ins(Samples *samples, GArray *chosen)
 {
-    for (guint i = 0; i < chosen->len; i++) {
-        guint *metric = &g_array_index(chosen, guint, i);
+    FOR_ITEMS (guint, metric, chosen) {
         guint other = (guint)samples_find(samples->metrics, stand_in(samples, *metric));
         bool is_chosen = false;
         for (guint k = 0; k < chosen->len; k++)
@@ -74,12 +74,10 @@ static void lead_with_answer(const Samples *samples, GArray *chosen)
 
 const SummaryColumn *page_find_column(const Summary *summary, const char *metric)
 {
-    for (guint t = 0; t < summary->tables->len; t++) {
-        const GPtrArray *columns = ((const SummaryTable *)summary->tables->pdata[t])->columns;
-        for (guint c = 0; c < columns->len; c++)
-            if (g_strcmp0(((const SummaryColumn *)columns->pdata[c])->metric, metric) == 0)
-                return columns->pdata[c];
-    }
+    FOR_POINTERS (const SummaryTable, table, summary->tables)
+        FOR_POINTERS (const SummaryColumn, column, table->columns)
+            if (g_strcmp0(column->metric, metric) == 0)
+                return column;
     return NULL;
 }
 

@@ -14,6 +14,7 @@
  */
 #include <string.h>
 
+#include "core/each.h"
 #include "report/stored/comment.h"
 #include "figure/plot_parts.h"
 #include "report/setup/setup.h"
@@ -134,11 +135,9 @@ static const PlotAsk *figure_to_follow(const Page *page, const GPtrArray *asked)
 {
     static const PlotAsk none = { .x = "" };
     const char *metric = samples_metric(page->samples, g_array_index(page->chosen, guint, 0));
-    for (guint k = 0; k < asked->len; k++) {
-        const PlotAsk *ask = asked->pdata[k];
+    FOR_POINTERS (const PlotAsk, ask, asked)
         if ((ask->make == plot_sweep || ask->make == plot_variants) && strcmp(ask->y, metric) == 0 && !ask->misses)
             return ask;
-    }
     return &none;
 }
 

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* What the reader of a report needs in place of the manual: definitions, and the statistical methods
  * (docs/details/statistics.md). */
+#include "core/each.h"
 #include "experiment/sign_flip.h"
 #include "report/stored/validity.h"
 #include "report/stored/headline.h"
@@ -31,8 +32,8 @@ static void define(Passage *passage, const char *article, const char *term, cons
 
 static bool is_below_a_table(const Summary *summary, const ResultNotice *note)
 {
-    for (guint i = 0; i < summary->tables->len; i++)
-        if (notices_find(((const SummaryTable *)summary->tables->pdata[i])->footnotes, note->mark, note->text))
+    FOR_POINTERS (const SummaryTable, table, summary->tables)
+        if (notices_find(table->footnotes, note->mark, note->text))
             return true;
     return false;
 }
@@ -62,9 +63,9 @@ void page_add_definitions(const Page *page)
 
     g_autoptr(GPtrArray) terms = notices_new();
     messaging_define_headline(page->samples, terms);
-    for (guint i = 0; i < terms->len; i++)
-        if (!is_below_a_table(page->summary, terms->pdata[i]))
-            say(passage, ((const ResultNotice *)terms->pdata[i])->text);
+    FOR_POINTERS (const ResultNotice, term, terms)
+        if (!is_below_a_table(page->summary, term))
+            say(passage, term->text);
 }
 
 /* ---- method ---- */

@@ -48,8 +48,7 @@ static void add_answer(const Page *page, const Comparison *comparison)
 
 static void add_warnings(const Page *page)
 {
-    for (guint i = 0; i < page->summary->notices->len; i++) {
-        const ResultNotice *notice = page->summary->notices->pdata[i];
+    FOR_POINTERS (const ResultNotice, notice, page->summary->notices) {
         const char *label = notice->kind == NOTICE_WARNING ? "Warning" : "Note";
         document_field(page->document, label, "%s", notice->prose ? notice->prose : notice->text);
     }

@@ -20,6 +20,7 @@
  */
 #include <math.h>
 
+#include "core/each.h"
 #include "figure/plot_picture.h"
 #include "web/page/page_private.h"
 
@@ -32,7 +33,7 @@ typedef struct {
     guint links;                /* number of links in all elements of `worlds` */
     GPtrArray *worlds;          /* nodes and links of the overlays, as JSON texts (char *) */
     int *drawn;                 /* for each variant and sweep point: index of the run that is shown; -1: none */
-    Picture **typical;          /* for each sweep point: names the publication that all variants show */
+    GPtrArray *typical;         /* a Picture for each sweep point: names the publication that all variants show */
 } Spreads;
 
 /* ---- the nodes and links of an overlay ("world" in the JSON data) ---- */
@@ -55,10 +56,8 @@ static char *world_text(const Picture *picture, guint all)
 {
     JsonBuilder *json = json_builder_new();
     json_add(json, "{ nodes: %d, of: %d, source: %t, links: [", picture->nodes, all, (gint64)picture->source);
-    for (guint i = 0; i < picture->links->len; i++) {
-        const PictureLink *link = &g_array_index(picture->links, PictureLink, i);
+    FOR_ITEMS (const PictureLink, link, picture->links)
         json_add(json, "%d, %d", link->a, link->b);
-    }
     json_add(json, "],");
     add_places(json, picture);
     json_add(json, "names:");
@@ -134,10 +133,8 @@ static void add_spread(JsonBuilder *json, const Picture *picture, guint world)
              picture->members_unknown);
     add_state(json, picture, PICTURE_ASIDE);
     json_add(json, "], cuts: [");
-    for (guint i = 0; i < picture->links->len; i++) {
-        const PictureLink *link = &g_array_index(picture->links, PictureLink, i);
+    FOR_ITEMS (const PictureLink, link, picture->links)
         if (link->cut) json_add(json, "%d, %d", link->a, link->b);
-    }
     json_add(json, "]");
 }
 
@@ -158,7 +155,7 @@ static void add_result(JsonBuilder *json, Spreads *spreads, guint variant, guint
 {
     Samples *samples = spreads->page->samples;
     gint64 run = plot_recorded_run(samples, variant, point, "node");
-    g_autoptr(Picture) picture = plot_picture_read(samples, run, spreads->typical[point]);
+    g_autoptr(Picture) picture = plot_picture_read(samples, run, spreads->typical->pdata[point]);
     spreads->drawn[variant * samples->points->len + point] =
         picture ? place_of_run(spreads->page, run, variant, point) : -1;
     if (!picture || picture->source == NODE_NONE) {
@@ -184,17 +181,16 @@ bool page_spreads(JsonBuilder *json, const Page *page)
     guint points = page->samples->points->len, cells = page->samples->variants->len * points;
     g_autoptr(GPtrArray) worlds = g_ptr_array_new_with_free_func(g_free);
     g_autofree int *drawn = g_new(int, cells + 1);
-    g_autofree Picture **typical = g_new0(Picture *, points + 1);
-    for (guint p = 0; p < points; p++) typical[p] = typical_at(page->samples, p);
+    g_autoptr(GPtrArray) typical = g_ptr_array_new_with_free_func((GDestroyNotify)plot_picture_free);
+    for (guint p = 0; p < points; p++) g_ptr_array_add(typical, typical_at(page->samples, p));
     Spreads spreads = { .page = page, .most = CLAMP(ALL_NODES / MAX(cells, 1), LEAST_NODES, MOST_NODES),
                         .worlds = worlds, .drawn = drawn, .typical = typical };
     json_add(json, "spreads: [");
     for (guint cell = 0; cell < cells; cell++) add_result(json, &spreads, cell / points, cell % points);
     json_add(json, "], worlds: [");
-    for (guint i = 0; i < worlds->len; i++) json_builder_add_value(json, json_from_string(worlds->pdata[i], NULL));
+    for (guint i = 0; i < worlds->len; i++) json_add(json, "%j", worlds->pdata[i]);
     json_add(json, "], drawn: [");
     for (guint cell = 0; cell < cells; cell++) json_add(json, "%d", drawn[cell]);
     json_add(json, "]");
-    for (guint p = 0; p < points; p++) plot_picture_free(typical[p]);
     return worlds->len > 0;
 }

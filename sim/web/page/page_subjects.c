@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Puts the figures into the sections of a report, and introduces them. */
+#include "core/each.h"
 #include "figure/plot_parts.h"
 #include "report/answer/answer.h"
 #include "scenario/quantity.h"
@@ -43,10 +44,9 @@ static FigureSubject subject_of(const Samples *samples, const PlotEntry *figure)
 /* Returns NULL if there is none. */
 static const ReportFigure *figure_named(const Page *page, const char *name)
 {
-    const GArray *figures = page->figures->list;
-    for (guint i = 0; i < figures->len; i++)
-        if (g_str_equal(g_array_index(figures, ReportFigure, i).entry->name, name))
-            return &g_array_index(figures, ReportFigure, i);
+    FOR_ITEMS (const ReportFigure, figure, page->figures->list)
+        if (g_str_equal(figure->entry->name, name))
+            return figure;
     return NULL;
 }
 
@@ -54,12 +54,10 @@ static const ReportFigure *figure_named(const Page *page, const char *name)
 
 static bool has_cell(const PlotSheet *sheet, const PlotCell *wanted)
 {
-    for (guint i = 0; i < sheet->cells->len; i++) {
-        const PlotCell *cell = &g_array_index(sheet->cells, PlotCell, i);
+    FOR_ITEMS (const PlotCell, cell, sheet->cells)
         if (cell->row.variant == wanted->row.variant && cell->row.point == wanted->row.point &&
             g_str_equal(cell->set, wanted->set))
             return true;
-    }
     return false;
 }
 
@@ -166,10 +164,8 @@ void page_add_first_figure(const Page *page)
 
 void page_add_figures(const Page *page, FigureSubject subject, Passage *introduction)
 {
-    const GArray *figures = page->figures->list;
     g_autoptr(GPtrArray) group = g_ptr_array_new();
-    for (guint i = 0; i < figures->len; i++) {
-        ReportFigure *figure = &g_array_index(figures, ReportFigure, i);
+    FOR_ITEMS (ReportFigure, figure, page->figures->list) {
         if (!is_due(page, figure, subject))
             continue;
         if (adds_nothing(page, figure)) {
