@@ -5,6 +5,7 @@
 #include <stdlib.h>
 
 #include "core/compare.h"
+#include "core/each.h"
 
 typedef struct {
     const Program *program;
@@ -119,8 +120,8 @@ static void search_run(Search *search, Ipc *ipc, const Outlet *outlet, const Env
 
         if (readers->finals->len)
             g_array_append_val(search->finals, arrival);
-        for (guint r = 0; r < readers->relays->len; r++)
-            follow_relay(search, arrivals, arrival, readers->relays->pdata[r], envelope->message);
+        FOR_POINTERS (const Relay, relay, readers->relays)
+            follow_relay(search, arrivals, arrival, relay, envelope->message);
     }
 }
 
@@ -250,8 +251,7 @@ void receivers_plan(Ipc *ipc, const Receivers *receivers, uint64_t messages)
             g_ptr_array_set_size(counted, 0);
 
         const GPtrArray *finals = readers_of(ipc, members[i].source)->finals;
-        for (guint k = 0; k < finals->len; k++) {
-            ConsumerCounts *section = finals->pdata[k];
+        FOR_POINTERS (ConsumerCounts, section, finals) {
             if (g_ptr_array_find(counted, section, NULL))
                 continue;
 

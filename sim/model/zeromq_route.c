@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "model/zeromq_route.h"
 
+#include "core/each.h"
+
 struct ZmqVertex {
     ZeromqType type;
     char *const *subscriptions;
@@ -52,8 +54,7 @@ static bool accepts(const ZmqVertex *vertex, const char *topic)
 
 static void append_peers(const ZmqVertex *sender, OutletArrival sent, GHashTable *visited, GArray *arrivals)
 {
-    for (guint i = 0; i < sender->peers->len; i++) {
-        ZmqVertex *peer = sender->peers->pdata[i];
+    FOR_POINTERS (ZmqVertex, peer, sender->peers) {
         if (!accepts(peer, sent.topic) || !g_hash_table_add(visited, peer))
             continue;
 

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "core/each.h"
 #include "ipc/amqp/amqp_frame.h"
 
 enum { CACHE_MAX = 4096 };      /* maximum number of cached routes per exchange; a full cache is cleared */
@@ -220,8 +221,7 @@ static void pass(Router *router, Exchange *exchange, const AmqpTarget *to, const
     bool any = false;
     if (exchange->set.kind == AMQP_HEADERS) router->cacheable = false;
     if (!*exchange->name) reach(router, to->key);           /* the default exchange has no bindings */
-    for (guint i = 0; i < exchange->bindings->len; i++) {
-        const AmqpBinding *b = exchange->bindings->pdata[i];
+    FOR_POINTERS (const AmqpBinding, b, exchange->bindings) {
         if (!matches(exchange->set.kind, b, to, message)) continue;
         any = true;
         if (b->to_exchange) pass(router, find(router, b->destination), to, message);

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include <string.h>
 
+#include "core/each.h"
 #include "ipc/amqp/amqp_frame.h"
 #include "ipc/amqp/amqp_topology_private.h"
 
@@ -14,6 +15,11 @@ AmqpTopology *amqp_topology_new(Ipc *ipc, Address broker, const AmqpSettings *cl
         .producers = ipc_list(ipc, amqp_producer_free), .consumers = ipc_list(ipc, g_free) };
     amqp_topology_exchange(topology, "", &(AmqpExchange){ .kind = AMQP_DIRECT, .durable = true });
     return topology;
+}
+
+static DeclaredExchange *exchange_named(const AmqpTopology *topology, const char *name)
+{
+    return name ? g_hash_table_lookup(topology->exchanges, name) : NULL;
 }
 
 void amqp_topology_exchange(AmqpTopology *topology, const char *name, const AmqpExchange *settings)
@@ -48,8 +54,8 @@ void amqp_topology_route(void *exchange, const Envelope *envelope, GArray *arriv
     const DeclaredExchange *from = exchange;
     AmqpTarget to = { .exchange = from->name, .key = g_intern_string(envelope->key ? envelope->key : "") };
     g_autoptr(GPtrArray) queues = amqp_router_route(from->topology->router, &to, envelope->message);
-    for (guint i = 0; i < queues->len; i++) {
-        OutletArrival arrival = { queues->pdata[i], queues->pdata[i], envelope->topic };
+    FOR_POINTERS (const RouteEnd, queue, queues) {
+        OutletArrival arrival = { queue, queue, envelope->topic };
         g_array_append_val(arrivals, arrival);
     }
 }
@@ -66,7 +72,7 @@ static bool may_overlap(const DeclaredExchange *exchange, const AmqpBinding *a, 
 
 static bool copies_from(const AmqpTopology *topology, const char *name, GHashTable *visited)
 {
-    const DeclaredExchange *exchange = name ? g_hash_table_lookup(topology->exchanges, name) : NULL;
+    const DeclaredExchange *exchange = exchange_named(topology, name);
     if (!exchange || !g_hash_table_add(visited, (gpointer)exchange)) return false;
 
     for (guint i = 0; i < topology->bindings->len; i++) {
@@ -90,11 +96,6 @@ bool amqp_topology_copies(const void *object)
 }
 
 /* ---- declaring again ---- */
-
-static DeclaredExchange *exchange_named(const AmqpTopology *topology, const char *name)
-{
-    return name ? g_hash_table_lookup(topology->exchanges, name) : NULL;
-}
 
 static bool can_vanish(const DeclaredExchange *exchange) { return !exchange->set.durable || exchange->set.auto_delete; }
 
@@ -152,7 +153,7 @@ int amqp_topology_redeclare_queue(DeclaredQueue *queue, AmqpChannel *channel)
     for (guint i = 0; i < topology->bindings->len && !error; i++) {
         const AmqpBinding *b = topology->bindings->pdata[i];
         if (b->to_exchange || b->destination != queue->name) continue;
-        DeclaredExchange *source = g_hash_table_lookup(topology->exchanges, b->source);
+        DeclaredExchange *source = exchange_named(topology, b->source);
         if (lasts && source->set.durable) continue;
         error = amqp_topology_redeclare_exchange(source, channel);
         if (!error) error = amqp_bind(channel, b);
@@ -162,5 +163,5 @@ int amqp_topology_redeclare_queue(DeclaredQueue *queue, AmqpChannel *channel)
 
 AmqpProducerCounts amqp_topology_counts(const AmqpTopology *topology, const char *exchange)
 {
-    return ((const DeclaredExchange *)g_hash_table_lookup(topology->exchanges, exchange))->counts;
+    return exchange_named(topology, exchange)->counts;
 }

@@ -116,8 +116,8 @@ void broker_start(Broker *broker)
  * them, so the broker must not use them any more. */
 static void discard_streams(const Broker *broker)
 {
-    for (guint i = 0; i < broker->connections->len; i++)
-        ((BrokerConnection *)broker->connections->pdata[i])->stream = NULL;
+    FOR_POINTERS (BrokerConnection, connection, broker->connections)
+        connection->stream = NULL;
 }
 
 void broker_host_down(Broker *broker, NodeId host)

@@ -4,6 +4,7 @@
  *
  * This happens at the end of the current event, because two queues that dead-letter to each
  * other would otherwise call each other recursively. */
+#include "core/each.h"
 #include "ipc/amqp/broker_private.h"
 
 typedef struct {
@@ -58,8 +59,7 @@ static void republish(Broker *broker, const Dead *dead)
     content->deaths = history(dead->content, dead, &content->death_count);
     unsigned reached = 0;
     g_autoptr(GPtrArray) queues = amqp_router_route(broker->router, &to, content->message);
-    for (guint i = 0; i < queues->len; i++) {
-        BrokerQueue *queue = queues->pdata[i];
+    FOR_POINTERS (BrokerQueue, queue, queues) {
         if (dead->reason != AMQP_REJECTED && is_cycle(content, queue->end.name)) continue;
         if (!reached++) {
             from->account->dead_lettered++;

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* How a server handles calls: the calls wait in a queue, threads execute them, and the server sends the replies. */
+#include "core/each.h"
 #include "ipc/rpc/rpc_private.h"
 
 void server_tell(const RpcServer *server, const char *event, uint64_t call, uint64_t number)
@@ -33,12 +34,8 @@ RpcServerCounts rpc_server_counts(RpcServer *server)
 uint64_t rpc_server_line(const RpcServer *server)
 {
     uint64_t calls = 0;
-    GHashTableIter servers;
-    g_hash_table_iter_init(&servers, server->rpc->servers);
-    for (void *value; g_hash_table_iter_next(&servers, NULL, &value);) {
-        const RpcServer *running = value;
-        if (running->totals == server->totals) calls += running->waiting.length;
-    }
+    FOR_POINTERS (const RpcServer, other, server->rpc->all_servers)
+        if (other->totals == server->totals && !other->ended) calls += other->waiting.length;
     return calls;
 }
 

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Sockets: their descriptors, ports and options, and how they are closed. */
+#include "core/each.h"
 #include "ipc/socket/socket_private.h"
 
 #include <string.h>
@@ -34,8 +35,8 @@ static void close_socket(Descriptors *table, Socket *socket, bool crash)
 static void table_end(Resource *resource, ProcessEnd why)
 {
     Descriptors *table = (Descriptors *)resource;
-    for (guint i = 0; i < table->sockets->len; i++)
-        if (table->sockets->pdata[i]) close_socket(table, table->sockets->pdata[i], why != PROCESS_EXITED);
+    FOR_POINTERS (Socket, socket, table->sockets)
+        if (socket) close_socket(table, socket, why != PROCESS_EXITED);
     if (table->all->latest == table) table->all->latest = NULL;
     g_hash_table_remove(table->all->tables, table->process);
 }

@@ -32,10 +32,7 @@ static void failed(void *user, Connection *connection, int error)
     socket_tell(socket, error == IPC_ETIMEDOUT ? "sock.timeout" : connecting ? "sock.refused" : "sock.rst");
     socket->error = error == IPC_ECONNRESET && connection_ended(connection) ? IPC_EPIPE : error;
     socket->state = connecting ? SOCKET_NEW : SOCKET_DEAD;
-    if (connecting) {
-        connection_free(connection);
-        socket->connection = NULL;
-    }
+    if (connecting) g_clear_pointer(&socket->connection, connection_free);
     socket_wake(socket);
 }
 
@@ -78,10 +75,8 @@ static StreamOptions stream_options(const Socket *socket)
 
 static void reset_to_new(Socket *socket)
 {
-    if (socket->listener) listener_close(socket->listener);
-    if (socket->connection) connection_free(socket->connection);
-    socket->listener = NULL;
-    socket->connection = NULL;
+    g_clear_pointer(&socket->listener, listener_close);
+    g_clear_pointer(&socket->connection, connection_free);
     socket->unreported = socket->fin_reported = socket->shut_read = socket->shut_write = false;
     socket->state = SOCKET_NEW;
     socket_wake(socket);

@@ -279,8 +279,8 @@ static void stop(void *state)
 {
     Streams *all = state;
     for (uint32_t host = 0; host < ipc_hosts(all->ipc); host++) host_down(all, host);
-    for (guint i = 0; i < all->segments.items->len; i++)
-        if (((Slot *)all->segments.items->pdata[i])->used) segment_free(all->segments.items->pdata[i], all);
+    FOR_POINTERS (Segment, segment, all->segments.items)
+        if (segment->item.used) segment_free(segment, all);
 }
 
 static void label(void *state, const Packet *packet, GString *words)

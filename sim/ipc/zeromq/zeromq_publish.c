@@ -2,6 +2,7 @@
 /* PUB, SUB, XPUB and XSUB: subscribers send subscriptions, publishers send matching messages. */
 #include <string.h>
 
+#include "core/each.h"
 #include "ipc/zeromq/zeromq_private.h"
 
 /* ---- topics ---- */
@@ -175,8 +176,7 @@ static void find_subscribers(ZeromqSocket *socket, const IpcMessage *message)
     if (!socket->found) socket->found = g_ptr_array_new();
     g_ptr_array_set_size(socket->found, 0);
     while ((topic = topic_match(socket, message, &size)))
-        for (guint i = 0; i < topic->pipes->len; i++) {
-            Pipe *pipe = topic->pipes->pdata[i];
+        FOR_POINTERS (Pipe, pipe, topic->pipes) {
             if (pipe->stamp != socket->stamp) g_ptr_array_add(socket->found, pipe);
             pipe->stamp = socket->stamp;
         }
@@ -202,8 +202,7 @@ static int pub_send(ZeromqSocket *socket, IpcMessage *message)
         for (guint i = 0; i < socket->found->len; i++)
             if (!pipe_writable(socket->found->pdata[i])) return -IPC_EAGAIN;
     socket->published++;
-    for (guint i = 0; i < socket->found->len; i++) {
-        Pipe *pipe = socket->found->pdata[i];
+    FOR_POINTERS (Pipe, pipe, socket->found) {
         pipe->matched++;
         if (!pipe_writable(pipe)) pipe->peer_counts->overflowed++;
     }
