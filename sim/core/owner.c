@@ -26,6 +26,11 @@ void *owner_take_with(Owner *owner, void *item, GDestroyNotify destroy)
     return item;
 }
 
+void owner_string_free(GString *string)
+{
+    g_string_free(string, TRUE);
+}
+
 void *owner_big_new(Owner *owner, size_t count, size_t size)
 {
     Owned big = { big_new(count, size), NULL, count * size };
