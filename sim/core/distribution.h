@@ -34,6 +34,7 @@ typedef struct {
  * (SIM_ERROR_SYNTAX, RANGE, UNKNOWN or FILE). */
 bool distribution_parse(const char *text, Unit unit, const char *directory, Distribution *out, GError **error);
 void distribution_clear(Distribution *law);
+G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(Distribution, distribution_clear)
 
 /* Describes for users how to write a distribution or a set of nodes. */
 typedef struct {

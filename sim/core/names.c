@@ -145,11 +145,9 @@ static bool add_pair(const Names *names, const char *word, const char *separator
 static bool is_known(const char *word)
 {
     static const char *const words[] = { "none", "off", "source", "", NULL };
-    Nodes nodes;
+    g_auto(Nodes) nodes = { 0 };
     if (g_strv_contains(words, word) || strchr(word, '(') || (*word == 'n' && is_number(word + 1))) return true;
-    if (!nodes_parse_members(word, &nodes, NULL)) return false;
-    nodes_clear(&nodes);
-    return true;
+    return nodes_parse_members(word, &nodes, NULL);
 }
 
 /* `hints`: the error for an unknown name suggests another one. */

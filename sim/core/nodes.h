@@ -40,6 +40,7 @@ bool nodes_parse(const char *text, Nodes *out, GError **error);
  * of nodes as for nodes_parse(). */
 bool nodes_parse_members(const char *text, Nodes *out, GError **error);
 void nodes_clear(Nodes *nodes);
+G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(Nodes, nodes_clear)
 
 /* Returns the largest node number in the set, or NODE_NONE if the kind of the set is not NODES_LISTED. */
 NodeId nodes_largest(const Nodes *nodes);

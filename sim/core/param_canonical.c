@@ -113,7 +113,7 @@ static void append_ranges(Spelling *out, const Nodes *nodes)
 /* Among members, 1 is one node, and 1.0 is all of them. */
 static void append_nodes(Spelling *out, ParamType type, const char *text)
 {
-    Nodes nodes = { 0 };
+    g_auto(Nodes) nodes = { 0 };
     bool is_read = (type == PARAM_MEMBERS ? nodes_parse_members : nodes_parse)(text, &nodes, NULL);
     if (is_read && nodes.kind == NODES_LISTED) {
         append_ranges(out, &nodes);
@@ -123,9 +123,6 @@ static void append_nodes(Spelling *out, ParamType type, const char *text)
     } else {
         append_list(out, text, ITEMS_NAMES_OR_QUANTITIES, 0);
     }
-
-    if (is_read)
-        nodes_clear(&nodes);
 }
 
 static char *spell(const Param *param, const char *text, bool is_exact)

@@ -31,7 +31,7 @@ static double *infinite_row(uint32_t places)
 static double *shortest_from(const Detours *detours, uint32_t from)
 {
     double *best = infinite_row(detours->places);
-    Heap heap = { 0 };
+    g_auto(Heap) heap = { 0 };
     best[from] = 0;
     heap_push(&heap, (HeapItem){ .node = from });
 
@@ -53,7 +53,6 @@ static double *shortest_from(const Detours *detours, uint32_t from)
         }
     }
 
-    heap_clear(&heap);
     return best;
 }
 

@@ -11,7 +11,7 @@ typedef struct {
     NodeId node, from;          /* data of the caller; the heap does not use them */
 } HeapItem;
 
-/* `Heap heap = { 0 }` is an empty heap.  heap_clear() frees the items. */
+/* `g_auto(Heap) heap = { 0 }` is an empty heap.  heap_clear() frees the items. */
 typedef struct {
     HeapItem *items;
     size_t count, room;
@@ -37,3 +37,4 @@ static ALWAYS_INLINE void heap_push(Heap *heap, HeapItem item)
 
 bool heap_pop(Heap *heap, HeapItem *out);
 void heap_clear(Heap *heap);
+G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(Heap, heap_clear)

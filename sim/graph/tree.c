@@ -34,7 +34,7 @@ uint32_t graph_shortest_tree(const Graph *graph, NodeId source, NodeId *parents,
     bool *settled = big_new(graph->nodes, sizeof *settled);
     SimTime *distance = distances ? distances : big_new(graph->nodes, sizeof *distance);
     uint32_t reached = 0;
-    Heap heap = { 0 };
+    g_auto(Heap) heap = { 0 };
     HeapItem item;
     for (uint32_t v = 0; v < graph->nodes; v++) parents[v] = NODE_NONE, distance[v] = SIM_NEVER;
     distance[source] = 0;
@@ -54,7 +54,6 @@ uint32_t graph_shortest_tree(const Graph *graph, NodeId source, NodeId *parents,
             distance[u] = way;
         }
     }
-    heap_clear(&heap);
     if (!distances) big_free(distance, graph->nodes, sizeof *distance);
     big_free(settled, graph->nodes, sizeof *settled);
     return reached;
@@ -66,7 +65,7 @@ uint32_t graph_spanning_tree(const Graph *graph, NodeId source, NodeId *parents)
     bool *joined = big_new(graph->nodes, sizeof *joined);
     g_autofree SimTime *shortest = g_new(SimTime, graph->nodes);    /* of a node's links in the heap */
     uint32_t reached = 0;
-    Heap heap = { 0 };
+    g_auto(Heap) heap = { 0 };
     HeapItem item = { .node = source, .from = NODE_NONE };
     for (uint32_t v = 0; v < graph->nodes; v++) parents[v] = NODE_NONE, shortest[v] = SIM_NEVER;
     do {
@@ -85,7 +84,6 @@ uint32_t graph_spanning_tree(const Graph *graph, NodeId source, NodeId *parents)
             heap_push(&heap, (HeapItem){ .key = both, .low = MIN(a, b), .high = MAX(a, b), .node = u, .from = v });
         }
     } while (heap_pop(&heap, &item));
-    heap_clear(&heap);
     big_free(joined, graph->nodes, sizeof *joined);
     return reached;
 }

@@ -36,14 +36,13 @@ static bool read_who(Sheet *table, guint row, guint column, const Names *names, 
         class->up_to += share;
         return true;
     }
-    Nodes nodes = { 0 };
+    g_auto(Nodes) nodes = { 0 };
     const char *blank = strpbrk(text, " \t");
     g_autoptr(GError) unknown = NULL;
     g_autofree char *numbers = blank && names ? names_replace(names, blank, &unknown) : g_strdup(blank);
     if (unknown) return sheet_fault(table, row, unknown->code, error, "%s", unknown->message);
     bool ok = numbers && nodes_parse(numbers, &nodes, NULL) && nodes.kind == NODES_LISTED && nodes.count == 1;
     if (ok) class->first = nodes.ranges[0].first, class->last = nodes.ranges[0].last;
-    nodes_clear(&nodes);
     return ok || sheet_fault(table, row, SIM_ERROR_SYNTAX, error,
                              "'%s' selects no nodes; use a share, 'node N' or 'nodes A..B'", text);
 }

@@ -52,7 +52,7 @@ static NodeId nearest_neighbor(const Tree *tree, NodeId v)
 static NodeId nearest_by_path(Tree *tree, NodeId v)
 {
     const Graph *mesh = tree->mesh;
-    Heap heap = { 0 };
+    g_auto(Heap) heap = { 0 };
     HeapItem item = { .node = v };
     while (!has_free_link(tree, item.node)) {
         tree->visited_for[item.node] = v;
@@ -65,7 +65,6 @@ static NodeId nearest_by_path(Tree *tree, NodeId v)
         while (tree->visited_for[item.node] == v)
             if (!heap_pop(&heap, &item)) g_assert_not_reached();
     }
-    heap_clear(&heap);
     return item.node;
 }
 

@@ -75,7 +75,7 @@ static void pick_nearest(Builder *builder, NodeId node)
 {
     uint32_t wanted = builder->config->nearest;
     Ties ties = ties_draw(random_bits(&builder->random));
-    Heap best = { 0 };
+    g_auto(Heap) best = { 0 };
     HeapItem worst;
 
     for (NodeId other = 0; other < builder->nodes; other++) {
@@ -95,7 +95,6 @@ static void pick_nearest(Builder *builder, NodeId node)
         builder->excluded[i] = worst.node;
         edges_add(&builder->edges, node, worst.node);
     }
-    heap_clear(&best);
 }
 
 static void pick_random(Builder *builder, NodeId node)

@@ -77,7 +77,7 @@ static Topology *build_by_upload(const void *config, const OverlayScope *scope, 
 
     NodeId *parents = g_new(NodeId, nodes);
     parents[0] = NODE_NONE;
-    Heap full = { 0 };
+    g_auto(Heap) full = { 0 };
     uint32_t open = 0; /* the members before this one are full */
     for (uint32_t next = 1; next < nodes; next++) {
         while (open < next && members[open].children >= children_for(members[open].upload, per_child))
@@ -93,7 +93,6 @@ static Topology *build_by_upload(const void *config, const OverlayScope *scope, 
             offer(&full, members, parent.low);
     }
 
-    heap_clear(&full);
     return topology_new_trees(nodes, &parents, 1);
 }
 

@@ -219,11 +219,9 @@ static void refuse_bare_selector(const Making *making, Keys *keys, const Variant
         return;
 
     g_autofree char *numbers = making->names ? names_replace(making->names, value, NULL) : g_strdup(value);
-    Nodes nodes;
-    if (numbers && nodes_parse(numbers, &nodes, NULL)) {
-        nodes_clear(&nodes);
+    g_auto(Nodes) nodes = { 0 };
+    if (numbers && nodes_parse(numbers, &nodes, NULL))
         return;
-    }
 
     g_autofree char *selector = is_node_name(making->names, value) ? NULL : selector_named(making, value);
     if (selector) {

@@ -353,13 +353,11 @@ static char *normalize_latency(const ValueContext *context, const char *text, co
 /* Nodes can have any name, so a text is rewritten only if it then selects nodes without names. */
 static char *normalize_nodes(const ValueContext *context, const char *text, const char *plain)
 {
-    Nodes nodes;
+    g_auto(Nodes) nodes = { 0 };
     Numeral numeral;
     bool members = context->param->type == PARAM_MEMBERS;
-    if (members ? nodes_parse_members(text, &nodes, NULL) : nodes_parse(text, &nodes, NULL)) {
-        nodes_clear(&nodes);
+    if (members ? nodes_parse_members(text, &nodes, NULL) : nodes_parse(text, &nodes, NULL))
         return g_strdup(text);
-    }
 
     g_autofree char *inner = NULL, *name = split_call(plain, &inner), *canonical = NULL;
     if (name)
@@ -371,10 +369,8 @@ static char *normalize_nodes(const ValueContext *context, const char *text, cons
     else
         canonical = normalize_number(context, plain, true);
 
-    if (members ? nodes_parse_members(canonical, &nodes, NULL) : nodes_parse(canonical, &nodes, NULL)) {
-        nodes_clear(&nodes);
+    if (members ? nodes_parse_members(canonical, &nodes, NULL) : nodes_parse(canonical, &nodes, NULL))
         return g_steal_pointer(&canonical);
-    }
 
     /* [nodes] reads these forms itself.  Their arguments can be titles or names, so a usual spelling stays. */
     static const char *const of_sets[] = { "each", "heaviest", "place", NULL };

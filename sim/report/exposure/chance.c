@@ -91,11 +91,9 @@ static Chance chance_of_latency(const Section *network, const char *text)
 /* One value of a power law can outweigh all others of its run. */
 static bool is_power_law(const Param *param, const char *text)
 {
-    Distribution law = { 0 };
+    g_auto(Distribution) law = { 0 };
     Unit unit = param->type == PARAM_SIZE_LAW ? UNIT_SIZE : UNIT_TIME;
-    bool is_pareto = distribution_parse(text, unit, "", &law, NULL) && law.kind == LAW_PARETO;
-    distribution_clear(&law);
-    return is_pareto;
+    return distribution_parse(text, unit, "", &law, NULL) && law.kind == LAW_PARETO;
 }
 
 static unsigned chance_of_draw(const Section *section, const Param *param, const char *text)
@@ -263,13 +261,12 @@ static bool selects_set(const char *value, const Section *set)
         if (ends && (selects_set(ends[0], set) || selects_set(ends[1], set)))
             return true;
 
-        Nodes nodes = { 0 };
+        g_auto(Nodes) nodes = { 0 };
         if (!nodes_parse(*item, &nodes, NULL))
             continue;
 
         if (nodes.kind == NODES_SET)
             selects = g_str_equal(nodes.group, set->name) || g_str_equal(nodes.group, SET_OTHERS);
-        nodes_clear(&nodes);
     }
     return selects;
 }

@@ -36,14 +36,13 @@ bool value_is_looked_up(const char *text)
 /* Names of nodes need a node table to be read, but draw nothing.  A group or set is judged by its own section. */
 static bool nodes_are_drawn(ParamType type, const char *text)
 {
-    Nodes nodes = { 0 };
+    g_auto(Nodes) nodes = { 0 };
     if (!(type == PARAM_MEMBERS ? nodes_parse_members : nodes_parse)(text, &nodes, NULL))
         return false;
 
     bool is_named = nodes.kind == NODES_LISTED || nodes.kind == NODES_MEMBERS || nodes.kind == NODES_SET;
     bool is_all_or_none =
         nodes.kind == NODES_ALL || (nodes.kind == NODES_SHARE && (nodes.share == 0 || nodes.share == 1));
-    nodes_clear(&nodes);
     return !is_named && !is_all_or_none;
 }
 

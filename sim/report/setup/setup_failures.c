@@ -498,7 +498,7 @@ static const char *written_members(const Description *setup, const Nodes *nodes)
 /* True if these nodes are known to include a source, in some run or by their list. */
 static bool holds_source(const Description *setup, const char *text, bool follows_names)
 {
-    Nodes nodes = { 0 };
+    g_auto(Nodes) nodes = { 0 };
     bool holds = false;
     if (!text || !(follows_names ? nodes_parse : nodes_parse_members)(text, &nodes, NULL))
         return false;
@@ -514,7 +514,6 @@ static bool holds_source(const Description *setup, const char *text, bool follow
         holds = nodes.kind == NODES_ALL || (follows_names && nodes.kind == NODES_RANDOM);
     }
 
-    nodes_clear(&nodes);
     return holds;
 }
 

@@ -316,13 +316,11 @@ void phrase_distribution(Description *setup, const char *words, const char *writ
 
 NodesKind written_nodes_kind(const char *text)
 {
-    Nodes nodes = { 0 };
+    g_auto(Nodes) nodes = { 0 };
     if (!nodes_parse(text, &nodes, NULL)) /* where() and the names of nodes need the node table */
         return strchr(text, '(') ? NODES_SET : NODES_LISTED;
 
-    NodesKind kind = nodes.kind;
-    nodes_clear(&nodes);
-    return kind;
+    return nodes.kind;
 }
 
 /* Returns 2 for the range 2..2, with which a set names one node; else a copy of the text. */

@@ -55,12 +55,8 @@ static char *end_replace(Rewrite *rewrite, const char *text)
     }
 
     g_autofree char *numbers = *text == '(' ? numbers_of_list(rewrite, text) : numbers_of(rewrite, text);
-    Nodes end;
-    if (!numbers || !link_end_read(numbers, &end))
-        return NULL;
-
-    nodes_clear(&end);
-    return g_steal_pointer(&numbers);
+    g_auto(Nodes) end = { 0 };
+    return numbers && link_end_read(numbers, &end) ? g_steal_pointer(&numbers) : NULL;
 }
 
 char *selector_named(const Making *making, const char *word)

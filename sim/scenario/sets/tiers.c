@@ -70,9 +70,8 @@ static uint32_t core_size(const Making *making, const Nodes *core)
 /* Each run chooses the members, so the rest of the check sees a tier as a set of so many random nodes. */
 static void tiers_count(const Making *making, const char *text)
 {
-    Nodes core = { 0 };
+    g_auto(Nodes) core = { 0 };
     uint32_t size = text && nodes_parse_members(text, &core, NULL) ? core_size(making, &core) : SET_SIZE_UNKNOWN;
-    nodes_clear(&core);
 
     NodeSets *sets = making->scenario->sets;
     uint32_t total = making->scenario->nodes;
