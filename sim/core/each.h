@@ -4,6 +4,8 @@
 #pragma once
 #include <glib.h>
 
+/* clang-format off */
+
 /* Runs the next statement for each `Type *item` of a GPtrArray, also for NULL. */
 #define FOR_POINTERS(Type, item, array) \
     for (guint item##_i_ = 0, item##_once_ = 1; item##_once_; item##_once_ = 0) \
@@ -13,3 +15,4 @@
 #define FOR_ITEMS(Type, item, array) \
     for (guint item##_i_ = 0, item##_once_ = 1; item##_once_; item##_once_ = 0) \
         for (Type *item; item##_i_ < (array)->len && (item = &g_array_index(array, Type, item##_i_), 1); item##_i_++)
+/* clang-format on */
