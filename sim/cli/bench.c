@@ -8,6 +8,7 @@
 #include "cli/bench.h"
 #include "cli/plugin.h"
 #include "core/compare.h"
+#include "core/error_pass.h"
 #include "core/suggest.h"
 #include "experiment/outputs.h"
 #include "experiment/workers/machine.h"
@@ -250,7 +251,7 @@ static bool run(char **arguments, GError **error)
     for (char **name = arguments; *name; name++) {
         if (strcmp(*name, "experiment") == 0) continue;
         const BenchLoad *load = find_named(bench_loads, sizeof *load, "workload", *name, error);
-        if (!load) return g_prefix_error(error, "bench: "), false;
+        if (!load) return error_prefix(error, "bench: ");
         g_ptr_array_add(loads, (gpointer)load);
     }
     for (const BenchLoad *load = bench_loads; !*arguments && load->name; load++)

@@ -5,6 +5,7 @@
 #include <stdio.h>
 
 #include "cli/home.h"
+#include "core/error_pass.h"
 #include "core/path.h"
 #include "registry/plugins.h"
 #include "scenario/effect/declarations.h"
@@ -39,7 +40,7 @@ bool plugins_load(GError **error)
     inputs_plugins = (const char *const *)plugin_paths;
     for (char **path = plugin_paths; path && *path; path++) {
         if (!load(*path, error) || !declarations_check_added(error))
-            return g_prefix_error(error, "--plugin %s: ", *path), false;
+            return error_prefix(error, "--plugin %s: ", *path);
         inputs_add_plugin(*path);
     }
     return true;

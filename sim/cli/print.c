@@ -8,6 +8,7 @@
 
 #include "cli/warnings.h"
 #include "core/error.h"
+#include "core/error_pass.h"
 #include "core/strv.h"
 #include "core/suggest.h"
 #include "experiment/workers/ranks.h"
@@ -172,7 +173,7 @@ bool print_check(const PrintOrder *order, GError **error)
 {
     static const char *const formats[] = { "table", "json", "csv", "markdown", "md", "latex", "tex", "none", NULL };
     if (!order->format || find_named(formats, sizeof *formats, "format", order->format, error)) return true;
-    return g_prefix_error(error, "--format: "), false;
+    return error_prefix(error, "--format: ");
 }
 
 TableStyle print_style(const PrintOrder *order)
@@ -290,8 +291,5 @@ bool print_judged(const Plan *plan, Samples *samples, const Goals *goals, const 
     g_autoptr(GPtrArray) notes = goals_notes(goals);
     print_notes(notes, NULL);
     GError *broken = goals_error(goals, prints_summary(order));
-    if (!broken) return true;
-    fflush(stdout);
-    g_propagate_error(error, broken);
-    return false;
+    return !error_pass_on(&broken, error);
 }

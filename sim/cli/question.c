@@ -5,6 +5,7 @@
 #include <unistd.h>
 
 #include "cli/files.h"
+#include "core/error_pass.h"
 #include "core/fault.h"
 #include "core/intern.h"
 #include "core/suggest.h"
@@ -26,10 +27,8 @@ bool question_begin(Experiment *experiment, GError **error)
                                 .fresh = given->fresh,
                                 .update = given->update };
 
-    if (given->format && !find_named(formats, sizeof *formats, "format", given->format, error)) {
-        g_prefix_error(error, "--format: ");
-        return false;
-    }
+    if (given->format && !find_named(formats, sizeof *formats, "format", given->format, error))
+        return error_prefix(error, "--format: ");
     return option_count("-j", given->jobs, 1, 4096, &experiment->workers, error) && plugins_load(error);
 }
 

@@ -7,6 +7,7 @@
 #include "cli/question.h"
 #include "cli/simulate.h"
 #include "core/duration.h"
+#include "core/error_pass.h"
 #include "core/units.h"
 #include "experiment/store.h"
 #include "report/answer/answer.h"
@@ -203,12 +204,7 @@ static bool draw(const char *place, const char *file, GError **error)
         return false;
 
     g_autoptr(PlotSheet) sheet = plot_sensitivity(samples, &(PlotAsk){ .name = "sensitivity" });
-    if (samples->error) {
-        g_propagate_error(error, g_steal_pointer(&samples->error));
-        return false;
-    }
-
-    return plot_gnuplot_save(sheet, file, error);
+    return !error_pass_on(&samples->error, error) && plot_gnuplot_save(sheet, file, error);
 }
 
 /* `figure` is NULL if none could be drawn. */

@@ -7,6 +7,7 @@
 #include "cli/print.h"
 #include "cli/simulate.h"
 #include "core/duration.h"
+#include "core/error_pass.h"
 #include "core/line_map.h"
 #include "experiment/settings.h"
 #include "experiment/version.h"
@@ -91,10 +92,7 @@ static void errors_relocate(const char *path, char *const *overrides, GError **e
 
     GError *located = NULL;
     plan_free(plan_read(path, (const char *const *)on_sockets, &located));
-    if (located) {
-        g_clear_error(error);
-        g_propagate_error(error, located);
-    }
+    (void)error_pass_on(&located, error);
 }
 
 static Plan *read_plan(const char *path, char *const *overrides, GError **error)

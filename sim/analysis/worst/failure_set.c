@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "core/compare.h"
+#include "core/error_pass.h"
 #include "report/format/table.h"
 #include "scenario/advice.h"
 #include "scenario/defaults/transport.h"
@@ -254,10 +255,8 @@ static Trial trial_of(const FailureSetJob *job)
 static bool failure_set_read(SearchSpace *target, FailureSet *failure_set, Trial *trial, GError **error)
 {
     const RunResult *result = trial->result;
-    if (trial->end == TRIAL_FAILED) {
-        g_propagate_error(error, g_steal_pointer(&trial->problem));
+    if (trial->end == TRIAL_FAILED && error_pass_on(&trial->problem, error))
         return false;
-    }
 
     target->too_large += trial->end == TRIAL_TOO_LARGE;
     failure_set->ratio = result ? result_metric(result, "delivery_ratio") : NAN;
@@ -304,11 +303,8 @@ RunResult *failure_set_record(const SearchSpace *target, const GraphElement *spo
     trial.recording.overlay = true;
 
     RunResult *result = NULL;
-    if (trials_run(target->trials, &trial, 1, error)) {
+    if (trials_run(target->trials, &trial, 1, error) && !error_pass_on(&trial.problem, error))
         result = g_steal_pointer(&trial.result);
-        if (!result)
-            g_propagate_error(error, g_steal_pointer(&trial.problem));
-    }
     trial_clear(&trial);
     return result;
 }
