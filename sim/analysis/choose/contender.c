@@ -59,12 +59,11 @@ static bool drop_idle_keys(Ini *keys, const Edited *edited)
     bool dropped = false;
     for (unsigned i = 0; i < faults_count(idle); i++) {
         const Fault *fault = faults_at(idle, i);
-        for (guint s = 0; fault->key && s < keys->sections->len; s++) {
-            Section *section = keys->sections->pdata[s];
-            const Entry *entry = g_strcmp0(section->title, fault->section) ? NULL : section_entry(section, fault->key);
-            if (!entry)
+        FOR_POINTERS (Section, section, keys->sections) {
+            if (!fault->key || g_strcmp0(section->title, fault->section) != 0 || !section_entry(section, fault->key))
                 continue;
-            g_array_remove_index(section->entries, (guint)(entry - &g_array_index(section->entries, Entry, 0)));
+
+            section_remove(section, fault->key);
             dropped = true;
         }
     }

@@ -20,11 +20,7 @@ void sections_set(Ini *sections, const char *kind, const char *name, const char 
 
     Entry entry = { .key = g_string_chunk_insert_const(sections->strings, key),
                     .value = g_string_chunk_insert_const(sections->strings, value) };
-    Entry *old = section_entry(section, key);
-    if (old)
-        *old = entry;
-    else
-        g_array_append_val(section->entries, entry);
+    section_put(section, entry);
 }
 
 /* Returns the absolute path if the text names an input file of the plan; else NULL.  Free it. */
