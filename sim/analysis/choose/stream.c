@@ -12,6 +12,7 @@
 
 #include <math.h>
 
+#include "analysis/note_list.h"
 #include "core/error.h"
 #include "experiment/workers/budget.h"
 #include "workload/publish.h"
@@ -147,10 +148,10 @@ static void plan_extensions(Question *question, const char *name, const PublishS
     if (count > searched && count <= SEARCH_PUBLICATIONS_MAX) {
         searched = count;
         extend_workload(&question->measurable, name, schedule, count);
-        g_autofree char *note = g_strdup_printf("[workload %s] is too short to show overload, so choose measures its "
-                                                "load in a stream of %.0f s (%.0f publications)",
-                                                name, STREAM_LENGTHENED_S, count);
-        g_ptr_array_add(question->notes, error_text(note));
+        note_list_add(question->notes,
+                      "[workload %s] is too short to show overload, so choose measures its "
+                      "load in a stream of %.0f s (%.0f publications)",
+                      name, STREAM_LENGTHENED_S, count);
     }
 
     count = fmax(count, fmax((double)BURST_PERIODS * schedule->burst, STREAM_PUBLICATIONS));
