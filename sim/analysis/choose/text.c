@@ -442,9 +442,6 @@ char *choice_json(const Choice *choice)
         add_standing(json, choice, &g_array_index(sorted, Standing, i));
 
     g_autoptr(GPtrArray) assumptions = choice_assumptions(choice);
-    json_add(json, "], assumptions: [");
-    for (guint i = 0; i < assumptions->len; i++)
-        json_builder_add_string_value(json, assumptions->pdata[i]);
-    json_add(json, "]}");
+    json_add(json, "], assumptions: %a }", assumptions);
     return json_end(json);
 }

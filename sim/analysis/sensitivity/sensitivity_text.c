@@ -359,14 +359,6 @@ static void add_effect(JsonBuilder *json, const Sensitivity *sensitivity, const 
     json_add(json, "]}");
 }
 
-static void add_keys(JsonBuilder *json, const char *name, const GPtrArray *keys)
-{
-    json_add(json, "%k [", name);
-    for (guint i = 0; i < keys->len; i++)
-        json_add(json, "%s", keys->pdata[i]);
-    json_add(json, "]");
-}
-
 static void add_obstacles(JsonBuilder *json, const GPtrArray *variations)
 {
     FOR_POINTERS (const Variation, variation, variations)
@@ -389,9 +381,9 @@ static void add_findings(JsonBuilder *json, const Sensitivity *sensitivity)
         add_effect(json, sensitivity, effect);
     json_add(json, "]");
 
-    add_keys(json, "tried", sensitivity->tried);
-    add_keys(json, "proportional", sensitivity->proportional);
-    add_keys(json, "untested", sensitivity->untested);
+    json_add(json, "tried: %a", sensitivity->tried);
+    json_add(json, "proportional: %a", sensitivity->proportional);
+    json_add(json, "untested: %a", sensitivity->untested);
 
     json_add(json, "not_tried: [");
     add_obstacles(json, sensitivity->failed);

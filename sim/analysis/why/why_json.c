@@ -88,7 +88,7 @@ static void add_causes(JsonBuilder *json, const Why *why)
     json_builder_add_value(json, json_node_init_object(json_node_alloc(), causes));
 }
 
-static void add_count(JsonBuilder *json, const char *name, uint64_t count, bool known)
+void why_count_json(JsonBuilder *json, const char *name, uint64_t count, bool known)
 {
     json_builder_set_member_name(json, name);
     if (known)
@@ -107,15 +107,15 @@ static void add_suspects(JsonBuilder *json, const Why *why)
                  name_of_cause(suspect->cause, suspect), (gint64)suspect->missed, (gint64)suspect->indirect,
                  (suspect->matters && !suspect->masked) || suspect->delays);
         json_add(json, "late: %t", (gint64)suspect->late);
-        add_count(json, "without", suspect->without, suspect_is_measured(suspect));
-        add_count(json, "alone", suspect->alone, suspect_is_measured(suspect));
+        why_count_json(json, "without", suspect->without, suspect_is_measured(suspect));
+        why_count_json(json, "alone", suspect->alone, suspect_is_measured(suspect));
         if (why_is_joint_cause(why, suspect))
             json_add(json, "joint: %b", true);
         json_add(json, "}");
     }
 
     json_add(json, "], runs: %d", why->runs);
-    add_count(json, "undisturbed", why->undisturbed, why->suspects->len && why->undisturbed != UINT64_MAX);
+    why_count_json(json, "undisturbed", why->undisturbed, why->suspects->len && why->undisturbed != UINT64_MAX);
 }
 
 static void add_untried(JsonBuilder *json, const Why *why)
@@ -285,9 +285,6 @@ guint why_for_page(JsonBuilder *json, const Why *why, const NodeId *shown, uint3
         json_add(json, "%d", shown_index(parent, shown, count));
     }
 
-    json_add(json, "], reasons: [");
-    for (guint i = 0; i < reasons->len; i++)
-        json_add(json, "%s", reasons->pdata[i]);
-    json_add(json, "]}");
+    json_add(json, "], reasons: %a }", reasons);
     return reasons->len;
 }

@@ -321,11 +321,7 @@ void why_hops_add(Document *document, const Why *why)
 
 static void node_json(JsonBuilder *json, const Why *why, const char *member, NodeId node)
 {
-    json_builder_set_member_name(json, member);
-    if (node == NODE_NONE)
-        json_builder_add_null_value(json);
-    else
-        json_builder_add_int_value(json, (gint64)why->numbers[node]);
+    why_count_json(json, member, node == NODE_NONE ? 0 : why->numbers[node], node != NODE_NONE);
 }
 
 static void parts_json(JsonBuilder *json, const double *parts)

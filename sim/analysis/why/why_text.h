@@ -80,6 +80,9 @@ void why_hops_json(JsonBuilder *json, const Why *why);
 
 char *why_json(const Why *why, const WhyRun *run, const MissTable *table);
 
+/* Adds a member with a count, or with null if that is not known. */
+void why_count_json(JsonBuilder *json, const char *name, uint64_t count, bool known);
+
 /* True if the slowest deliveries are the subject of the answer: no node is asked about, and delay explains enough. */
 bool why_is_about_latency(const Why *why);
 

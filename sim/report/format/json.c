@@ -10,6 +10,13 @@ static void add_number(JsonBuilder *json, double value)
     else json_builder_add_null_value(json);
 }
 
+static void add_texts(JsonBuilder *json, const GPtrArray *texts)
+{
+    json_builder_begin_array(json);
+    for (guint i = 0; i < texts->len; i++) json_builder_add_string_value(json, texts->pdata[i]);
+    json_builder_end_array(json);
+}
+
 void json_add(JsonBuilder *json, const char *format, ...)
 {
     va_list values;
@@ -27,6 +34,7 @@ void json_add(JsonBuilder *json, const char *format, ...)
         else if (g_str_has_prefix(c, "%j"))
             json_builder_add_value(json, json_from_string(va_arg(values, const char *), NULL));
         else if (g_str_has_prefix(c, "%s")) json_builder_add_string_value(json, va_arg(values, const char *));
+        else if (g_str_has_prefix(c, "%a")) add_texts(json, va_arg(values, const GPtrArray *));
         else if (!g_ascii_isalpha(*c)) continue;
         else {
             g_autofree char *name = g_strndup(c, strcspn(c, ":"));
