@@ -2,6 +2,7 @@
 /* The values of the study's own sweep that may prevent the misses. */
 #include <math.h>
 
+#include "analysis/replay.h"
 #include "analysis/why/remedies.h"
 #include "report/stored/planned.h"
 #include "scenario/layers.h"
@@ -9,11 +10,7 @@
 /* Returns NaN if the results lack this row. */
 static double stored_missed(const Samples *samples, const MissTable *table, uint32_t variant, uint32_t point)
 {
-    RowId row;
-    if (!plan_find_row(table->plan, variant, point, samples, &row))
-        return NAN;
-
-    return 1 - samples_named(samples, row, "delivery_ratio").value;
+    return 1 - replay_stored_value(samples, &(WhyRun){ table->plan, variant, point, 0 }, "delivery_ratio");
 }
 
 static bool differs_only_in(const Plan *plan, const Point *point, const Point *other, uint32_t axis)
