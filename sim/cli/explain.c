@@ -171,9 +171,9 @@ static void search_keys(Search *search, const char *section, const char *where, 
 }
 
 /* True for the usual kind behind a term of the glossary, such as random-regular for "mesh". */
-static bool is_basic_kind(const GPtrArray *glossary, const char *section, const char *kind)
+static bool is_basic_kind(const char *section, const char *kind)
 {
-    FOR_POINTERS (const GlossaryEntry, entry, glossary) {
+    FOR_POINTERS (const GlossaryEntry, entry, glossary_entries()) {
         for (char **word = entry->words; *word; word++) {
             bool is_usual = kind_has_synonym(section, kind, *word) && !kind_difference(section, kind, *word);
             if (is_usual || g_str_equal(kind, *word))
@@ -186,12 +186,11 @@ static bool is_basic_kind(const GPtrArray *glossary, const char *section, const 
 /* Returns the kinds (const Variant *) of a category.  Free the array. */
 static GPtrArray *basic_kinds_first(const Category *category)
 {
-    g_autoptr(GPtrArray) glossary = glossary_read();
     GPtrArray *kinds = g_ptr_array_new();
     int basic = 0;
     for (guint i = 0; category->variants[i]; i++) {
         const Variant *kind = category->variants[i];
-        if (is_basic_kind(glossary, category->section, kind->name))
+        if (is_basic_kind(category->section, kind->name))
             g_ptr_array_insert(kinds, basic++, (gpointer)kind);
         else
             g_ptr_array_add(kinds, (gpointer)kind);
@@ -305,10 +304,9 @@ static void search_commands(Search *search)
 /* A word such as "delivery ratio" also stands for the metric delivery_ratio. */
 static void search_glossary(Search *search)
 {
-    g_autoptr(GPtrArray) entries = glossary_read();
-    FOR_POINTERS (const GlossaryEntry, entry, entries) {
+    FOR_POINTERS (const GlossaryEntry, entry, glossary_entries()) {
         for (char **word = entry->words; *word; word++)
-            g_ptr_array_add(search->names, (gpointer)g_intern_string(*word));
+            g_ptr_array_add(search->names, *word);
 
         const char *word = glossary_match(entry, search->name);
         if (!word)

@@ -5,15 +5,6 @@
 
 #include "figure/plot_gnuplot.h"
 
-static void entry_free(gpointer data)
-{
-    GlossaryEntry *entry = data;
-    g_free(entry->heading);
-    g_strfreev(entry->words);
-    g_free(entry->meaning);
-    g_free(entry);
-}
-
 /* Turns "[the rule](network.md#overload)" into "the rule (network.md in the manual)".  Free the text. */
 static char *without_markdown(const char *text)
 {
@@ -21,9 +12,13 @@ static char *without_markdown(const char *text)
     return g_regex_replace(link, text, -1, 0, "\\1 (\\2 in the manual)", 0, NULL);
 }
 
-GPtrArray *glossary_read(void)
+const GPtrArray *glossary_entries(void)
 {
-    GPtrArray *entries = g_ptr_array_new_with_free_func(entry_free);
+    static GPtrArray *entries;
+    if (entries)
+        return entries;
+
+    entries = g_ptr_array_new();
     const char *rule = strstr(plot_script_text("glossary.md"), "|---|");
     g_assert(rule);
 

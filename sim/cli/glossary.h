@@ -9,8 +9,8 @@ typedef struct {
     char *meaning; /* without Markdown */
 } GlossaryEntry;
 
-/* Returns all entries (GlossaryEntry *).  Free the array. */
-GPtrArray *glossary_read(void);
+/* Returns all entries (GlossaryEntry *).  The first call reads them. */
+const GPtrArray *glossary_entries(void);
 
 /* Returns the word of the entry that `name` means, whatever its letter case and hyphens, and also in the plural; NULL
  * if there is none. */
