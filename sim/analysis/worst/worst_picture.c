@@ -182,7 +182,7 @@ static char *panel_title(const Worst *worst)
     return g_strdup_printf("%s (%s)", what, names);
 }
 
-bool worst_draw(const WorstAnswer *answer, const char *directory, GPtrArray *drawn, GError **error)
+bool worst_draw(const WorstAnswer *answer, const char *file, GError **error)
 {
     g_autoptr(GPtrArray) pictures = g_ptr_array_new_with_free_func((GDestroyNotify)plot_picture_free);
     g_autoptr(GPtrArray) names = g_ptr_array_new_with_free_func(g_free);
@@ -205,6 +205,5 @@ bool worst_draw(const WorstAnswer *answer, const char *directory, GPtrArray *dra
     double bottom = spread_draw(canvas, &order, key);
     g_autoptr(PlotSheet) sheet = canvas_sheet(canvas, spread_remark(canvas, key->str, order.width, bottom) * CANVAS_MM);
 
-    g_ptr_array_add(drawn, g_build_filename(directory, "worst.svg", NULL));
-    return database_make_directory(directory, error) && plot_gnuplot_save(sheet, drawn->pdata[drawn->len - 1], error);
+    return database_make_directory(answer->directory, error) && plot_gnuplot_save(sheet, file, error);
 }

@@ -4,6 +4,7 @@
 #include <math.h>
 
 #include "analysis/plan_fields.h"
+#include "analysis/why/why_text.h"
 #include "core/intern.h"
 #include "experiment/workers/budget.h"
 #include "report/format/json.h"
@@ -205,9 +206,7 @@ static char *repeat_command(const WorstAnswer *answer, uint32_t variant)
 
 static void add_section(Document *document, const WorstAnswer *answer, uint32_t variant)
 {
-    const Plan *plan = answer->plan;
-    g_autofree char *name =
-        plan->variant_count > 1 ? g_strdup_printf(" of \"%s\"", plan_variant_label(plan, variant)) : g_strdup("");
+    g_autofree char *name = why_variant_text(answer->plan, variant, " of ");
     document_title(document, "The worst choice%s, as a section for the scenario", name);
     document_code(document, answer->found[variant].section);
     document_note(document, "", "The result holds for replication %u. In others, the same failures can do less harm.",

@@ -20,6 +20,5 @@ typedef struct {
 Document *worst_screen(const WorstAnswer *answer);
 char *worst_json(const WorstAnswer *answer);
 
-/* Draws the overlay of each variant with its worst failures as worst.svg in `directory`, and adds the path to
- * `drawn`. */
-bool worst_draw(const WorstAnswer *answer, const char *directory, GPtrArray *drawn, GError **error);
+/* Draws the overlay of each variant with its worst failures as `file`, which is in WorstAnswer.directory. */
+bool worst_draw(const WorstAnswer *answer, const char *file, GError **error);
