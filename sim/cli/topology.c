@@ -220,10 +220,8 @@ static void print_differences(const GraphCopy *copy)
 {
     for (guint i = 0; i < copy->changed->len; i++) row("written", "%s", (char *)copy->changed->pdata[i]);
 
-    g_autoptr(GString) lost = g_string_new(NULL);
-    for (guint i = 0; i < copy->lost->len; i++)
-        g_string_append_printf(lost, "%s%s", i ? "; " : "", (char *)copy->lost->pdata[i]);
-    if (lost->len) row("not written", "%s", lost->str);
+    g_autofree char *lost = strings_join(copy->lost, "; ", "; ");
+    if (*lost) row("not written", "%s", lost);
 }
 
 static bool draw(Topology *topology, const char *name, GError **error)

@@ -76,11 +76,6 @@ static void read_rows(Chart *chart)
     }
 }
 
-static const Row *row_at(const Chart *chart, guint i)
-{
-    return &g_array_index(chart->rows, Row, i);
-}
-
 static void write_text(const Chart *chart, double x, const CanvasFont *font, double room, const char *text)
 {
     g_autofree char *fitting = font_shorten(text, room, font->size, font->bold);
@@ -92,10 +87,10 @@ static void write_text(const Chart *chart, double x, const CanvasFont *font, dou
 static PlotAxis axis_for(const Chart *chart, const char *metric)
 {
     Extent raw = EXTENT_EMPTY, extent = EXTENT_EMPTY;
-    for (guint i = 0; i < chart->rows->len; i++)
-        if (strcmp(row_at(chart, i)->metric, metric) == 0) {
-            extent_add(&raw, row_at(chart, i)->before);
-            extent_add(&raw, row_at(chart, i)->after);
+    FOR_ITEMS (const Row, row, chart->rows)
+        if (strcmp(row->metric, metric) == 0) {
+            extent_add(&raw, row->before);
+            extent_add(&raw, row->after);
         }
 
     PlotAxis axis = axis_of_metric(metric, fmax(fabs(raw.least), fabs(raw.most)), &(AxisWish){ 0 });
@@ -212,7 +207,7 @@ static void draw_metric(Chart *chart, const char *metric)
     PlotAxis axis = axis_for(chart, metric);
     g_autoptr(GArray) ticks = axis_ticks(&axis, (chart->right - chart->left) / CANVAS_MM, true);
     for (guint i = 0; i < chart->rows->len; i++) {
-        const Row *row = row_at(chart, i);
+        const Row *row = &g_array_index(chart->rows, Row, i);
         if (strcmp(row->metric, metric) != 0)
             continue;
         if (!i || row[-1].group != row->group)
@@ -241,12 +236,12 @@ static void draw_notes(Chart *chart)
     g_autofree char *point = font_printable(query_next(chart->samples, row) ? query_text(row, 0) : "");
     g_autoptr(GString) text = g_string_new(NULL);
     bool unwritten = false;
-    for (guint i = 0; i < chart->rows->len; i++)
-        unwritten |= *row_at(chart, i)->title == '*';
+    FOR_ITEMS (const Row, drawn, chart->rows)
+        unwritten |= *drawn->title == '*';
 
     if (*point)
         g_string_append_printf(text, "With %s.  ", point);
-    if (!row_at(chart, chart->rows->len - 1)->group)
+    if (!g_array_index(chart->rows, Row, chart->rows->len - 1).group)
         g_string_append(text, "Keys that decide: none found.  ");
     if (chart->omitted)
         g_string_append_printf(text, "%u rows of further variants are not shown.  ", chart->omitted);
@@ -268,13 +263,13 @@ PlotSheet *plot_sensitivity(Samples *samples, const PlotAsk *ask)
         return NULL;
     }
 
-    const char *first = row_at(&chart, 0)->metric, *second = NULL;
-    for (guint i = 0; i < rows->len; i++) {
-        g_autofree char *value = value_words(row_at(&chart, i));
-        names = fmax(names, font_width(label_of(&chart, row_at(&chart, i)), SIZE, false));
+    const char *first = g_array_index(rows, Row, 0).metric, *second = NULL;
+    FOR_ITEMS (const Row, row, rows) {
+        g_autofree char *value = value_words(row);
+        names = fmax(names, font_width(label_of(&chart, row), SIZE, false));
         words = fmax(words, font_width(value, SIZE, false));
-        if (strcmp(row_at(&chart, i)->metric, first) != 0)
-            second = row_at(&chart, i)->metric;
+        if (strcmp(row->metric, first) != 0)
+            second = row->metric;
     }
 
     chart.left = fmin(names, 0.25 * width) + 3 * SPACE;
