@@ -3,7 +3,7 @@
  *
  *     [{"from": "a", "rtt": {"b": 5}}, {"from": "b", "rtt": {"a": 6}}]
  */
-#include "core/table/json.h"
+#include "core/table/members.h"
 #include "dataset/latencies_form.h"
 
 typedef struct {
@@ -43,10 +43,9 @@ static bool find_keys(JsonArray *rows, NestedKeys *found)
         return false;
 
     guint choices = 0;
-    g_autoptr(GList) members = json_object_get_members(first);
-    for (const GList *values = members; values; values = values->next)
-        for (const GList *label = members; label; label = label->next) {
-            NestedKeys keys = { label->data, values->data };
+    FOR_MEMBERS (values, members_of_object(first))
+        FOR_MEMBERS (label, members_of_object(first)) {
+            NestedKeys keys = { label->key, values->key };
             if (keys_fit(rows, keys)) {
                 *found = keys;
                 choices++;
@@ -83,10 +82,8 @@ static JsonNode *pairs_of(JsonArray *rows, NestedKeys keys)
 
     for (guint row = 0; row < json_array_get_length(rows); row++) {
         g_autofree char *name = json_value_text(member_of_row(rows, row, keys.label));
-        JsonObject *values = json_map(member_of_row(rows, row, keys.values));
-        g_autoptr(GList) others = json_object_get_members(values);
-        for (const GList *other = others; other; other = other->next)
-            add_line(lines, name, other->data, json_object_dup_member(values, other->data));
+        FOR_MEMBERS (other, members_of(member_of_row(rows, row, keys.values)))
+            add_line(lines, name, other->key, json_node_copy(other->value));
     }
     return json_node_init_array(json_node_alloc(), lines);
 }
@@ -94,11 +91,9 @@ static JsonNode *pairs_of(JsonArray *rows, NestedKeys keys)
 /* Returns true after a note on the unit that an object names.  `object` may be NULL. */
 static bool check_unit(Sheet *table, JsonObject *object, const LatencyFile *file)
 {
-    g_autoptr(GList) members = object ? json_object_get_members(object) : NULL;
-    for (const GList *member = members; member; member = member->next) {
-        JsonNode *value = json_member(object, member->data);
-        bool is_unit = JSON_NODE_HOLDS_VALUE(value) && title_match(member->data, "unit|units");
-        g_autofree char *text = is_unit ? json_value_text(value) : NULL;
+    FOR_MEMBERS (member, members_of_object(object)) {
+        bool is_unit = JSON_NODE_HOLDS_VALUE(member->value) && title_match(member->key, "unit|units");
+        g_autofree char *text = is_unit ? json_value_text(member->value) : NULL;
         if (text && latency_check_unit_member(table, text, file))
             return true;
     }

@@ -14,12 +14,9 @@ static bool is_empty(JsonNode *node)
 /* True for one name, a list of names, or names with an object each. */
 static bool are_names(JsonNode *node)
 {
-    g_auto(JsonMembers) members = members_of(node);
-    for (guint i = 0; i < members.count; i++) {
-        JsonNode *value = members.at[i].value;
-        if (json_list(node) ? !is_scalar(value) : !json_map(value) && !is_empty(value))
+    FOR_MEMBERS (name, members_of(node))
+        if (json_list(node) ? !is_scalar(name->value) : !json_map(name->value) && !is_empty(name->value))
             return false;
-    }
     return true;
 }
 
@@ -39,9 +36,7 @@ typedef struct {
 /* False if the value cannot be a group. */
 static bool survey_group(JsonNode *node, Survey *survey)
 {
-    g_auto(JsonMembers) parts = members_of_object(json_map(node));
-    for (guint i = 0; i < parts.count; i++) {
-        const JsonMember *part = &parts.at[i];
+    FOR_MEMBERS (part, members_of_object(json_map(node))) {
         if (!is_known_key(part->key))
             survey->has_unknown = true;
         else if (strcmp(part->key, "vars") == 0)
@@ -50,17 +45,16 @@ static bool survey_group(JsonNode *node, Survey *survey)
             return false;
     }
 
-    JsonNode *hosts = json_member(json_map(node), "hosts");
+    JsonNode *hosts = json_child(node, "hosts");
     bool is_one_name = hosts && json_node_get_value_type(hosts) == G_TYPE_STRING && !is_empty(hosts) &&
                        !cell_is_quantity(json_node_get_string(hosts));
     survey->has_hosts |= json_map(hosts) || json_list(hosts) || is_one_name;
     survey->has_lists |= json_list(hosts) != NULL;
     survey->has_unknown |= !json_map(node) && !is_empty(node);
 
-    g_auto(JsonMembers) children = members_of_object(json_map(json_member(json_map(node), "children")));
-    for (guint i = 0; i < children.count; i++) {
-        survey->has_idioms |= json_node_is_null(children.at[i].value);
-        if (!survey_group(children.at[i].value, survey))
+    FOR_MEMBERS (child, members_of_object(json_map(json_child(node, "children")))) {
+        survey->has_idioms |= json_node_is_null(child->value);
+        if (!survey_group(child->value, survey))
             return false;
     }
     return true;
@@ -68,33 +62,30 @@ static bool survey_group(JsonNode *node, Survey *survey)
 
 static JsonObject *hostvars_of(JsonNode *root)
 {
-    return json_map(json_member(json_map(json_member(json_map(root), "_meta")), "hostvars"));
+    return json_map(json_member(json_map(json_child(root, "_meta")), "hostvars"));
 }
 
 void ansible_unwrap_texts(JsonNode *node)
 {
-    g_autofree char *text = json_value_text(json_member(json_map(node), "__ansible_unsafe"));
+    g_autofree char *text = json_value_text(json_child(node, "__ansible_unsafe"));
     if (text) {
         json_node_set_object(node, NULL); /* else JSON-GLib keeps the freed object as the new value */
         json_node_init_string(node, text);
         return;
     }
 
-    g_auto(JsonMembers) members = members_of(node);
-    for (guint i = 0; i < members.count; i++)
-        ansible_unwrap_texts(members.at[i].value);
+    FOR_MEMBERS (member, members_of(node))
+        ansible_unwrap_texts(member->value);
 }
 
 /* In other documents, the hosts inherit the values beside them.  So unknown keys need evidence that Ansible is meant. */
 bool ansible_is_document(JsonNode *root)
 {
-    Survey survey = { .has_idioms = json_map(json_member(json_map(root), "all")) != NULL };
-    g_auto(JsonMembers) groups = members_of_object(json_map(root));
-    for (guint i = 0; i < groups.count; i++) {
-        JsonNode *group = groups.at[i].value;
-        if (hostvars_of(root) && json_list(group) && are_names(group))
+    Survey survey = { .has_idioms = json_map(json_child(root, "all")) != NULL };
+    FOR_MEMBERS (group, members_of_object(json_map(root))) {
+        if (hostvars_of(root) && json_list(group->value) && are_names(group->value))
             survey.has_hosts = true;
-        else if (strcmp(groups.at[i].key, "_meta") != 0 && !survey_group(group, &survey))
+        else if (strcmp(group->key, "_meta") != 0 && !survey_group(group->value, &survey))
             return false;
     }
 
@@ -133,28 +124,24 @@ static JsonMembers names_in(HostInventory *inventory, JsonNode *node)
 /* True if the lists of hosts have one host with different ports.  `known` maps each host to its first entry. */
 static bool lists_endpoints(HostInventory *inventory, JsonNode *node, GHashTable *known)
 {
-    JsonNode *list = json_member(json_map(node), "hosts");
-    g_auto(JsonMembers) entries = names_in(inventory, json_list(list) ? list : NULL);
-    for (guint i = 0; i < entries.count; i++) {
-        char *host = ansible_host_without_port(entries.at[i].key);
+    JsonNode *list = json_child(node, "hosts");
+    FOR_MEMBERS (entry, names_in(inventory, json_list(list) ? list : NULL)) {
+        char *host = ansible_host_without_port(entry->key);
         const char *first = g_hash_table_lookup(known, host);
-        g_hash_table_insert(known, host, (char *)entries.at[i].key);
-        if (first && strcmp(first, entries.at[i].key) != 0)
+        g_hash_table_insert(known, host, (char *)entry->key);
+        if (first && strcmp(first, entry->key) != 0)
             return true;
     }
 
-    g_auto(JsonMembers) inner = members_of_object(json_map(node));
-    for (guint i = 0; i < inner.count; i++)
-        if (strcmp(inner.at[i].key, "hosts") != 0 && lists_endpoints(inventory, inner.at[i].value, known))
+    FOR_MEMBERS (member, members_of_object(json_map(node)))
+        if (strcmp(member->key, "hosts") != 0 && lists_endpoints(inventory, member->value, known))
             return true;
     return false;
 }
 
 static bool read_hosts(DocumentReader *reader, Scope *group, JsonNode *node)
 {
-    g_auto(JsonMembers) hosts = names_in(reader->ansible.inventory, node);
-    for (guint i = 0; i < hosts.count; i++) {
-        const JsonMember *host = &hosts.at[i];
+    FOR_MEMBERS (host, names_in(reader->ansible.inventory, node)) {
         JsonNode *vars = host->value ? host->value : json_member(reader->hostvars, host->key);
         if (!ansible_add_hosts(&reader->ansible, group, host->key, vars, 0))
             return false;
@@ -166,11 +153,10 @@ static bool read_group(DocumentReader *reader, Scope *group, JsonNode *node);
 
 static bool read_children(DocumentReader *reader, Scope *group, JsonNode *node)
 {
-    g_auto(JsonMembers) children = names_in(reader->ansible.inventory, node);
-    for (guint i = 0; i < children.count; i++) {
-        Scope *child = ansible_group(&reader->ansible, children.at[i].key);
-        g_ptr_array_add(child->parents, group);
-        if (!read_group(reader, child, children.at[i].value))
+    FOR_MEMBERS (child, names_in(reader->ansible.inventory, node)) {
+        Scope *inner = ansible_group(&reader->ansible, child->key);
+        g_ptr_array_add(inner->parents, group);
+        if (!read_group(reader, inner, child->value))
             return false;
     }
     return true;
@@ -183,9 +169,7 @@ static bool read_group(DocumentReader *reader, Scope *group, JsonNode *node)
     if (node && !json_map(node) && !is_empty(node))
         skip_key(reader, group->name);
 
-    g_auto(JsonMembers) parts = members_of_object(json_map(node));
-    for (guint i = 0; i < parts.count; i++) {
-        const JsonMember *part = &parts.at[i];
+    FOR_MEMBERS (part, members_of_object(json_map(node))) {
         if (!is_known_key(part->key))
             skip_key(reader, part->key);
         if (strcmp(part->key, "vars") == 0 && json_map(part->value))
@@ -207,10 +191,9 @@ bool ansible_read_document(HostInventory *inventory, JsonNode *root)
     g_autoptr(GHashTable) known = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
     ansible->keeps_ports = lists_endpoints(inventory, root, known);
 
-    g_auto(JsonMembers) groups = members_of(root);
-    for (guint i = 0; i < groups.count; i++)
-        if (strcmp(groups.at[i].key, "_meta") != 0 &&
-            !read_group(&reader, ansible_group(ansible, groups.at[i].key), groups.at[i].value))
+    FOR_MEMBERS (group, members_of(root))
+        if (strcmp(group->key, "_meta") != 0 &&
+            !read_group(&reader, ansible_group(ansible, group->key), group->value))
             return false;
     if (!ansible_rank_groups(ansible))
         return false;

@@ -113,9 +113,8 @@ static void add_cells(Builder *builder, GArray *cells, Field *field, JsonNode *v
     if (!json_map(value))
         return;
 
-    g_auto(JsonMembers) members = members_of(value);
-    for (guint i = 0; i < members.count; i++)
-        add_cells(builder, cells, field_below(builder, field, members.at[i].key), members.at[i].value);
+    FOR_MEMBERS (member, members_of(value))
+        add_cells(builder, cells, field_below(builder, field, member->key), member->value);
 }
 
 static void add_own(Builder *builder, Row *row, const char *key, JsonNode *value)
@@ -140,10 +139,9 @@ static bool check_label(HostInventory *inventory, const Listing *listing)
 /* True if two listings of a host give a key different values. */
 static bool values_conflict(JsonNode *earlier, JsonNode *later)
 {
-    g_auto(JsonMembers) members = members_of_object(json_map(later));
-    for (guint i = 0; i < members.count; i++) {
-        JsonNode *other = json_member(json_map(earlier), members.at[i].key);
-        if (other && !json_node_equal(other, members.at[i].value))
+    FOR_MEMBERS (member, members_of_object(json_map(later))) {
+        JsonNode *other = json_child(earlier, member->key);
+        if (other && !json_node_equal(other, member->value))
             return true;
     }
     return false;
@@ -224,9 +222,8 @@ static bool make_rows(Builder *builder)
         if (is_scalar(listing->value))
             add_own(builder, row, "value", listing->value);
 
-        g_auto(JsonMembers) members = members_of_object(json_map(listing->value));
-        for (guint m = 0; m < members.count; m++)
-            add_own(builder, row, members.at[m].key, members.at[m].value);
+        FOR_MEMBERS (member, members_of_object(json_map(listing->value)))
+            add_own(builder, row, member->key, member->value);
     }
 
     note_merged(builder);
@@ -263,15 +260,13 @@ static void prepare_scope(Builder *builder, const Scope *scope, GHashTable *fami
     state->cells = owner_array(builder->owner, Cell);
     state->group = scope->title ? group_of(builder, scope, families) : NULL;
 
-    g_auto(JsonMembers) own = members_of_object(scope->object);
-    for (guint i = 0; i < own.count; i++)
-        if (is_scalar(own.at[i].value) && !key_is_among(own.at[i].key, HOST_TITLES))
-            add_cells(builder, state->cells, field_below(builder, root, own.at[i].key), own.at[i].value);
+    FOR_MEMBERS (member, members_of_object(scope->object))
+        if (is_scalar(member->value) && !key_is_among(member->key, HOST_TITLES))
+            add_cells(builder, state->cells, field_below(builder, root, member->key), member->value);
 
     for (guint d = 0; d < scope->defaults->len; d++) {
-        g_auto(JsonMembers) shared = members_of_object(scope->defaults->pdata[d]);
-        for (guint i = 0; i < shared.count; i++)
-            add_cells(builder, state->cells, field_below(builder, root, shared.at[i].key), shared.at[i].value);
+        FOR_MEMBERS (member, members_of_object(scope->defaults->pdata[d]))
+            add_cells(builder, state->cells, field_below(builder, root, member->key), member->value);
     }
 }
 

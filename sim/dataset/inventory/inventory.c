@@ -12,28 +12,6 @@
 
 /* ---- JSON ---- */
 
-JsonMembers members_of_object(JsonObject *object)
-{
-    g_autoptr(GList) keys = object ? json_object_get_members(object) : NULL;
-    JsonMembers members = { g_new0(JsonMember, g_list_length(keys) + 1), 0 };
-    for (const GList *key = keys; key; key = key->next)
-        members.at[members.count++] = (JsonMember){ key->data, json_member(object, key->data) };
-    return members;
-}
-
-JsonMembers members_of(JsonNode *node)
-{
-    JsonArray *list = json_list(node);
-    if (!list)
-        return members_of_object(json_map(node));
-
-    guint count = json_array_get_length(list);
-    JsonMembers members = { g_new0(JsonMember, count + 1), count };
-    for (guint i = 0; i < count; i++)
-        members.at[i].value = json_array_get_element(list, i);
-    return members;
-}
-
 bool key_is_among(const char *key, const char *words)
 {
     char plain[16];
@@ -88,10 +66,9 @@ const char *inventory_text(HostInventory *inventory, JsonNode *value)
 
 const char *inventory_own_name(HostInventory *inventory, JsonObject *object)
 {
-    g_auto(JsonMembers) members = members_of_object(object);
-    for (guint i = 0; i < members.count; i++)
-        if (is_scalar(members.at[i].value) && key_is_among(members.at[i].key, HOST_TITLES))
-            return inventory_text(inventory, members.at[i].value);
+    FOR_MEMBERS (member, members_of_object(object))
+        if (is_scalar(member->value) && key_is_among(member->key, HOST_TITLES))
+            return inventory_text(inventory, member->value);
     return NULL;
 }
 

@@ -2,7 +2,7 @@
 /* What the readers of inventories share. */
 #pragma once
 #include "core/owner.h"
-#include "core/table/json.h"
+#include "core/table/members.h"
 #include "dataset/inventory/inventory.h"
 
 #define GROUP_TITLE "group"
@@ -77,26 +77,6 @@ void inventory_replace_text(Sheet *sheet, const GPtrArray *cells, guint width, c
 bool inventory_fill(HostInventory *inventory, Sheet *sheet);
 
 /* ---- JSON ---- */
-
-typedef struct {
-    const char *key; /* NULL in a list */
-    JsonNode *value;
-} JsonMember;
-
-typedef struct {
-    JsonMember *at;
-    guint count;
-} JsonMembers;
-
-/* These functions return the members of an object or the elements of a list, in order; none for other values. */
-JsonMembers members_of(JsonNode *node);
-JsonMembers members_of_object(JsonObject *object);
-
-static inline void members_clear(JsonMembers *members)
-{
-    g_free(members->at);
-}
-G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(JsonMembers, members_clear)
 
 static inline bool is_scalar(JsonNode *node)
 {

@@ -63,10 +63,9 @@ static bool is_place(const JsonMember *member)
 static gsize count_places(JsonNode *node)
 {
     gsize count = 1;
-    g_auto(JsonMembers) members = members_of(node);
-    for (guint i = 0; i < members.count; i++)
-        if (is_place(&members.at[i]))
-            count += count_places(members.at[i].value);
+    FOR_MEMBERS (member, members_of(node))
+        if (is_place(member))
+            count += count_places(member->value);
     return count;
 }
 
@@ -191,9 +190,8 @@ static const char *name_of(HostInventory *inventory, const JsonMember *entry)
 bool place_add_names(HostInventory *inventory, const JsonPlace *place, GHashTable *names, GHashTable *outer)
 {
     bool are_new = true;
-    g_auto(JsonMembers) entries = place_entries(inventory, place);
-    for (guint i = 0; i < entries.count; i++) {
-        const char *name = name_of(inventory, &entries.at[i]);
+    FOR_MEMBERS (entry, place_entries(inventory, place)) {
+        const char *name = name_of(inventory, entry);
         are_new &= name && g_hash_table_add(names, (char *)name) && !(outer && g_hash_table_contains(outer, name));
     }
     return are_new;
@@ -205,7 +203,7 @@ bool place_add_names(HostInventory *inventory, const JsonPlace *place, GHashTabl
 static void name_group(HostInventory *inventory, const JsonPlace *place, bool holds_rows)
 {
     const JsonPlace *parent = place->parent;
-    bool collects = place->key && place->form == FORM_OBJECTS && !json_member(json_map(place->node), "children");
+    bool collects = place->key && place->form == FORM_OBJECTS && !json_child(place->node, "children");
     if (!parent || (!holds_rows && (collects || parent->form != FORM_OBJECTS)))
         return;
 
@@ -222,10 +220,9 @@ static Scope *scope_of(HostInventory *inventory, JsonPlace *place)
 
     Scope *scope = place->scope = inventory_scope(inventory);
     scope->depth = place->depth;
-    g_auto(JsonMembers) members = members_of_object(json_map(place->node));
-    for (guint i = 0; i < members.count; i++)
-        if (member_is_shared(&members.at[i]) && json_map(members.at[i].value))
-            g_ptr_array_add(scope->defaults, json_map(members.at[i].value));
+    FOR_MEMBERS (member, members_of_object(json_map(place->node)))
+        if (member_is_shared(member) && json_map(member->value))
+            g_ptr_array_add(scope->defaults, json_map(member->value));
     if (!place->parent)
         return scope;
 
@@ -257,12 +254,9 @@ void place_list(HostInventory *inventory, JsonPlace *place, bool is_group)
         g_ptr_array_add(holder->defaults, labels);
 
     /* The scope of a listing is the group that lists it, unless the collection has values of its own. */
-    g_auto(JsonMembers) entries = place_entries(inventory, place);
     bool is_bare = holder && !is_group && !scope->defaults->len && !scope->object;
-    for (guint i = 0; i < entries.count; i++) {
-        Listing listing = { .label = entries.at[i].key,
-                            .value = entries.at[i].value,
-                            .scope = is_bare ? holder : scope };
+    FOR_MEMBERS (entry, place_entries(inventory, place)) {
+        Listing listing = { .label = entry->key, .value = entry->value, .scope = is_bare ? holder : scope };
         g_array_append_val(inventory->listings, listing);
     }
 }

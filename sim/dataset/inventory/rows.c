@@ -133,9 +133,8 @@ static bool refuse_with_all(const Search *search, const char *cause)
  * values has one of them too, or it has addresses and some row has other values. */
 static bool has_attributes(const JsonPlace *row, GHashTable *attributes)
 {
-    g_auto(JsonMembers) members = members_of_object(json_map(row->node));
-    for (guint i = 0; i < members.count; i++)
-        if (g_hash_table_contains(attributes, members.at[i].key))
+    FOR_MEMBERS (member, members_of_object(json_map(row->node)))
+        if (g_hash_table_contains(attributes, member->key))
             return true;
     return row->form == FORM_ADDRESSES && g_hash_table_size(attributes) > 0;
 }
@@ -145,9 +144,8 @@ static GHashTable *attributes_of(const JsonPlace *table)
 {
     GHashTable *attributes = g_hash_table_new(g_str_hash, g_str_equal);
     for (const JsonPlace *row = table + 1; row < table->end; row = row->end) {
-        g_auto(JsonMembers) members = members_of_object(is_collection(row) ? NULL : json_map(row->node));
-        for (guint i = 0; i < members.count; i++)
-            g_hash_table_add(attributes, (char *)members.at[i].key);
+        FOR_MEMBERS (member, members_of_object(is_collection(row) ? NULL : json_map(row->node)))
+            g_hash_table_add(attributes, (char *)member->key);
     }
     return attributes;
 }
@@ -235,12 +233,11 @@ static RowCounts count_rows(const JsonPlace *table, const GPtrArray *inner)
         bool is_named = false;
         bool has_hostname = false;
         bool has_value = false;
-        g_auto(JsonMembers) members = members_of(row->node);
-        for (guint i = 0; i < members.count; i++) {
-            if (!is_scalar(members.at[i].value))
+        FOR_MEMBERS (member, members_of(row->node)) {
+            if (!is_scalar(member->value))
                 continue;
-            is_named |= key_is_among(members.at[i].key, HOST_TITLES);
-            has_hostname |= key_is_among(members.at[i].key, "host|hostname");
+            is_named |= key_is_among(member->key, HOST_TITLES);
+            has_hostname |= key_is_among(member->key, "host|hostname");
             has_value = true;
         }
 
@@ -286,9 +283,8 @@ static bool are_hosts(const Search *search, const RowCounts *counts)
 
 static bool has_only_scalars(JsonNode *list)
 {
-    g_auto(JsonMembers) elements = members_of(list);
-    for (guint i = 0; i < elements.count; i++)
-        if (json_map(elements.at[i].value) || json_list(elements.at[i].value))
+    FOR_MEMBERS (element, members_of(list))
+        if (json_map(element->value) || json_list(element->value))
             return false;
     return true;
 }
@@ -324,7 +320,7 @@ static bool is_plain_table(HostInventory *inventory, JsonPlace *place)
     if (!object)
         return !first || json_list(first) ||
                key_is_among(inventory_text(inventory, first), HOST_TITLES "|" NAME_TITLES);
-    if (json_has_titled_rows(object) || (json_member(json_map(first), "0") && !json_member(object, "0") &&
+    if (json_has_titled_rows(object) || (json_child(first, "0") && !json_member(object, "0") &&
                                          place[1].node == first && !holds_key(place, HOST_KEYS)))
         return true;
 

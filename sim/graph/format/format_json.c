@@ -63,11 +63,10 @@ static void set_texts(Draft *draft, JsonObject *object, bool node)
 static bool read_nodes(Draft *draft, JsonNode *nodes)
 {
     JsonArray *list = json_list(nodes);
-    g_autoptr(GList) names = list ? NULL : json_object_get_members(json_map(nodes));
-    for (const GList *name = names; name; name = name->next) {
-        g_autofree char *id = g_utf8_make_valid(name->data, -1);
+    FOR_MEMBERS (node, members_of_object(json_map(nodes))) {
+        g_autofree char *id = g_utf8_make_valid(node->key, -1);
         if (!draft_named_node(draft, id)) return false;
-        set_texts(draft, json_map(json_member(json_map(nodes), name->data)), true);
+        set_texts(draft, json_map(node->value), true);
     }
     for (guint i = 0; list && i < json_array_get_length(list); i++) {
         JsonObject *object = item(list, i);
@@ -127,10 +126,9 @@ static void find_ends(const Draft *draft, JsonObject *link, JsonNode *ends[2])
 
 static bool refuse_chosen_ends(Draft *draft, JsonObject *link, guint i)
 {
-    g_autoptr(GList) members = link ? json_object_get_members(link) : NULL;
     g_autoptr(GString) keys = g_string_new(NULL);
-    for (const GList *key = members; key; key = key->next)
-        g_string_append_printf(keys, "%s%s", keys->len ? ", " : "", (char *)key->data);
+    FOR_MEMBERS (member, members_of_object(link))
+        g_string_append_printf(keys, "%s%s", keys->len ? ", " : "", member->key);
     return draft_fault(draft, "link %u lacks a key that 'from' or 'to' names; its keys are: %s", i, keys->str);
 }
 
@@ -246,13 +244,11 @@ static bool read_links(Draft *draft, JsonArray *links, Naming naming)
 static bool read_neighbors(Draft *draft, NodeId a, JsonNode *neighbors, Naming naming, bool once, const char *number)
 {
     JsonArray *list = json_list(neighbors);
-    g_autoptr(GList) names = json_map(neighbors) ? json_object_get_members(json_map(neighbors)) : NULL;
-    for (const GList *name = names; name; name = name->next) {
-        JsonNode *value = json_member(json_map(neighbors), name->data);
-        g_autofree char *id = g_utf8_make_valid(name->data, -1);
-        if (json_node_is_null(value) && strcmp(number, "weight") == 0) continue;        /* a gap in a matrix */
-        add_link(draft, a, draft_mention(draft, id), value);
-        set_link_value(draft, value, number);
+    FOR_MEMBERS (link, members_of_object(json_map(neighbors))) {
+        g_autofree char *id = g_utf8_make_valid(link->key, -1);
+        if (json_node_is_null(link->value) && strcmp(number, "weight") == 0) continue;  /* a gap in a matrix */
+        add_link(draft, a, draft_mention(draft, id), link->value);
+        set_link_value(draft, link->value, number);
     }
     for (guint i = 0; list && i < json_array_get_length(list); i++) {
         if (json_array_get_null_element(list, i)) continue;
@@ -278,11 +274,9 @@ static void set_place(Draft *draft, JsonObject *node)
         else draft_text(draft, true, keys[i], text);
     }
 
-    g_autoptr(GList) names = node ? json_object_get_members(node) : NULL;
-    for (const GList *name = names; name; name = name->next) {
-        JsonNode *value = json_member(node, name->data);
-        g_autofree char *text = JSON_NODE_HOLDS_VALUE(value) ? json_value_text(value) : NULL;
-        g_autofree char *title = g_utf8_make_valid(name->data, -1);
+    FOR_MEMBERS (member, members_of_object(node)) {
+        g_autofree char *text = JSON_NODE_HOLDS_VALUE(member->value) ? json_value_text(member->value) : NULL;
+        g_autofree char *title = g_utf8_make_valid(member->key, -1);
         draft_detail(draft, title, text);
     }
 }
@@ -293,8 +287,8 @@ static bool read_peers(Draft *draft, NodeId a, JsonNode *node)
     const char *key = json_peers_key(node);
     size_t first = draft->links.count;
     bool producers = g_strcmp0(key, "producers") == 0;
-    draft->stakes = draft->stakes || json_member(json_map(node), "stake");
-    if (key && !read_neighbors(draft, a, json_member(json_map(node), key), WITHOUT_LIST, false,
+    draft->stakes = draft->stakes || json_child(node, "stake");
+    if (key && !read_neighbors(draft, a, json_child(node, key), WITHOUT_LIST, false,
                                producers ? "latency" : "weight")) return false;
     for (size_t i = first; producers && i < draft->links.count; i++) {
         draft->links.a[i] = draft->links.b[i];
@@ -306,13 +300,12 @@ static bool read_peers(Draft *draft, NodeId a, JsonNode *node)
 /* Adds the nodes of a list or an object, and appends each to `ids` and `nodes`. */
 static bool read_group(Draft *draft, JsonNode *group, GPtrArray *ids, GPtrArray *nodes)
 {
-    JsonObject *map = json_map(group);
-    g_autoptr(GList) names = map ? json_object_get_members(map) : NULL;
-    const GList *name = names;
-    for (guint i = 0; map ? name != NULL : i < json_array_get_length(json_list(group)); i++) {
-        JsonNode *node = name ? json_member(map, name->data) : json_array_get_element(json_list(group), i);
-        g_autofree char *id = name ? g_utf8_make_valid(name->data, -1) : json_node_id(node);
-        if (!id) id = json_value_text(json_member(json_map(node), "host"));
+    g_auto(JsonMembers) members = members_of(group);
+    for (guint i = 0; i < members.count; i++) {
+        const char *name = members.at[i].key;
+        JsonNode *node = members.at[i].value;
+        g_autofree char *id = name ? g_utf8_make_valid(name, -1) : json_node_id(node);
+        if (!id) id = json_value_text(json_child(node, "host"));
         if (!id)
             return draft_fault(draft, "node %u of the list has no id; add \"id\" to each node, or name the keys of a "
                                       "node and its peers: " CHOOSE_ENDS, i);
@@ -323,7 +316,6 @@ static bool read_group(Draft *draft, JsonNode *group, GPtrArray *ids, GPtrArray 
         if (a == known) set_place(draft, json_map(node));
         g_ptr_array_add(ids, g_steal_pointer(&id));
         g_ptr_array_add(nodes, node);
-        if (name) name = name->next;
     }
     return true;
 }
@@ -362,35 +354,30 @@ static bool read_crawl(Draft *draft, JsonNode *nodes) { return read_groups(draft
 /* In a matrix, 0 means that there is no link.  Replaces each 0 by null, and returns true if there was one. */
 static bool clear_zeros(JsonObject *matrix)
 {
-    g_autoptr(GList) rows = json_object_get_values(matrix);
     bool some = false;
-    for (const GList *row = rows; row; row = row->next) {
-        g_autoptr(GList) cells = json_object_get_values(json_map(row->data));
-        for (const GList *cell = cells; cell; cell = cell->next) {
-            g_autofree char *text = json_value_text(cell->data);
+    FOR_MEMBERS (row, members_of_object(matrix))
+        FOR_MEMBERS (cell, members_of(row->value)) {
+            g_autofree char *text = json_value_text(cell->value);
             double value;
             if (!text || !text_is_number(text, &value) || value != 0) continue;
-            json_node_init_null(cell->data);
+            json_node_init_null(cell->value);
             some = true;
         }
-    }
     return some;
 }
 
 /* Reads an object that maps each node to its neighbors. */
 static bool read_map(Draft *draft, JsonObject *map)
 {
-    g_autoptr(GList) names = json_object_get_members(map);
     if (json_is_full_matrix(map) && clear_zeros(map)) draft_note(draft, "read as a matrix, in which 0 means no link");
     draft->directed = draft->guessed = true;
     guint listed = 0;
     for (int links = 0; links < 2; links++) {
         listed = draft->ids->len;
-        for (const GList *name = names; name; name = name->next) {
-            g_autofree char *id = g_utf8_make_valid(name->data, -1);
+        FOR_MEMBERS (node, members_of_object(map)) {
+            g_autofree char *id = g_utf8_make_valid(node->key, -1);
             NodeId a = draft_mention(draft, id);
-            if (links && !read_neighbors(draft, a, json_member(map, name->data), WITHOUT_LIST, false, "weight"))
-                return false;
+            if (links && !read_neighbors(draft, a, node->value, WITHOUT_LIST, false, "weight")) return false;
         }
     }
     note_outsiders(draft, listed);
@@ -447,14 +434,12 @@ static void read_adjacency_matrix(Draft *draft, JsonArray *rows)
 static JsonNode *neighbors_beside(JsonObject *object)
 {
     JsonNode *found = json_member_among(object, "neighbors|neighbours|adjacency|adjacent|peers|connections|links|edges");
-    g_autoptr(GList) values = json_map(found) ? json_object_get_values(json_map(found)) : NULL;
-    for (const GList *value = values; value; value = value->next) {
+    FOR_MEMBERS (node, members_of_object(json_map(found))) {
         JsonNode *ends[2];
-        bool is_link = json_map(value->data) && json_link_ends(json_map(value->data), ends);
-        if (is_link || JSON_NODE_HOLDS_VALUE(value->data))
+        if (json_link_ends(json_map(node->value), ends) || JSON_NODE_HOLDS_VALUE(node->value))
             return NULL;
     }
-    return values ? found : NULL;
+    return json_map(found) && json_object_get_size(json_map(found)) ? found : NULL;
 }
 
 /* Reads the nodes, and a map from some of them to their neighbors. */
@@ -508,7 +493,7 @@ static bool read_list(Draft *draft, JsonNode *root)
     JsonNode *ends[2];
     g_autofree char *id = json_node_id(first);
     if (json_has_peers(root) && (id || !json_link_ends(json_map(first), ends))) return read_crawl(draft, root);
-    if (json_member(json_map(first), "data"))
+    if (json_child(first, "data"))
         return read_elements(draft, list) && (draft->links.count || draft_fault(draft, "no links found; " JSON_SHAPES));
     draft->guessed = json_list(first) != NULL;
     if (json_is_matrix(list)) {

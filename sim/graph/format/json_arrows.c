@@ -39,8 +39,8 @@ void json_read_graph_way(Draft *draft, JsonObject *object)
 /* vis.js has a text such as "to, from", or an object such as {"to": true} or {"to": {"enabled": true}}. */
 static bool has_head(JsonNode *arrows, const char *end)
 {
-    JsonNode *head = json_member(json_map(arrows), end);
-    JsonNode *enabled = json_map(head) ? json_member(json_map(head), "enabled") : head;
+    JsonNode *head = json_child(arrows, end);
+    JsonNode *enabled = json_map(head) ? json_child(head, "enabled") : head;
     g_autofree char *text = json_value_text(json_map(arrows) ? enabled : arrows);
     if (json_map(arrows))
         return head && g_strcmp0(text, "false") != 0;

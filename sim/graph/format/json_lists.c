@@ -8,9 +8,8 @@
 /* True for a list with lists or nulls, and for an object with lists.  `value` may be NULL. */
 static bool is_nested(JsonNode *value)
 {
-    g_autoptr(GList) items = json_values(value);
-    for (const GList *item = items; item; item = item->next)
-        if (json_list(item->data) || (json_list(value) && json_node_is_null(item->data)))
+    FOR_MEMBERS (item, members_of(value))
+        if (json_list(item->value) || (json_list(value) && json_node_is_null(item->value)))
             return true;
     return false;
 }
@@ -18,10 +17,9 @@ static bool is_nested(JsonNode *value)
 static void remove_nulls(JsonNode *list)
 {
     JsonArray *kept = json_array_new();
-    g_autoptr(GList) items = json_values(list);
-    for (const GList *item = items; item; item = item->next)
-        if (!json_node_is_null(item->data))
-            json_array_add_element(kept, json_node_ref(item->data));
+    FOR_MEMBERS (item, members_of(list))
+        if (!json_node_is_null(item->value))
+            json_array_add_element(kept, json_node_ref(item->value));
     json_node_take_array(list, kept);
 }
 

@@ -2,7 +2,7 @@
 /* The parts of the reader of JSON and YAML (format_json.c). */
 #pragma once
 
-#include "core/table/json.h"
+#include "core/table/members.h"
 #include "graph/format/draft.h"
 
 /* json_shape.c: decides which shape of a graph a value in JSON has, if any. */
@@ -54,9 +54,6 @@ bool json_are_links(JsonArray *rows);
 
 /* Returns the name of the member that has the data, if the object only wraps it; else NULL. */
 const char *json_wrapped_key(JsonObject *object);
-
-/* Returns the items of a list, or the values of an object; else NULL.  Free the list. */
-GList *json_values(JsonNode *node);
 
 /* json_arrows.c: what a graph in JSON says about the directions of its links. */
 

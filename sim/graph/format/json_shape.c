@@ -62,17 +62,10 @@ static bool is_text(JsonNode *node)
     return json_node_get_value_type(node) == G_TYPE_STRING;
 }
 
-GList *json_values(JsonNode *node)
-{
-    if (json_list(node))
-        return json_array_get_elements(json_list(node));
-    return json_map(node) ? json_object_get_values(json_map(node)) : NULL;
-}
-
 const char *json_peers_key(JsonNode *node)
 {
     for (size_t i = 0; i < G_N_ELEMENTS(peers_keys); i++)
-        if (is_container(json_member(json_map(node), peers_keys[i])))
+        if (is_container(json_child(node, peers_keys[i])))
             return peers_keys[i];
     return NULL;
 }
@@ -80,23 +73,22 @@ const char *json_peers_key(JsonNode *node)
 const char *json_text_for_list(JsonNode *value, unsigned depth)
 {
     for (size_t i = 0; !json_peers_key(value) && i < G_N_ELEMENTS(peers_keys); i++) {
-        JsonNode *peers = json_member(json_map(value), peers_keys[i]);
+        JsonNode *peers = json_child(value, peers_keys[i]);
         if (peers && is_text(peers) && *json_node_get_string(peers))
             return peers_keys[i];
     }
 
-    g_autoptr(GList) inner = depth ? json_values(value) : NULL;
     const char *key = NULL;
-    for (const GList *one = inner; one && !key; one = one->next)
-        key = json_text_for_list(one->data, depth - 1);
+    FOR_MEMBERS (inner, members_of(depth ? value : NULL))
+        if (!key)
+            key = json_text_for_list(inner->value, depth - 1);
     return key;
 }
 
 bool json_has_peers(JsonNode *nodes)
 {
-    g_autoptr(GList) all = json_values(nodes);
-    for (const GList *node = all; node; node = node->next)
-        if (json_peers_key(node->data))
+    FOR_MEMBERS (node, members_of(nodes))
+        if (json_peers_key(node->value))
             return true;
     return false;
 }
@@ -136,17 +128,14 @@ static void record_neighbor(AdjacencyEvidence *evidence, const char *node, const
 static bool has_neighbors(AdjacencyEvidence *evidence, const char *node)
 {
     JsonNode *value = json_member(evidence->map, node);
-    g_autoptr(GList) names = json_map(value) ? json_object_get_members(json_map(value)) : NULL;
-    for (const GList *name = names; name; name = name->next) {
-        JsonNode *link = json_member(json_map(value), name->data);
-        if (!is_link_value(link) && !is_text(link) && !json_list(link))
+    FOR_MEMBERS (link, members_of_object(json_map(value))) {
+        bool word = !is_link_value(link->value);
+        if (word && !is_text(link->value) && !json_list(link->value))
             return false;
 
-        bool word = !is_link_value(link);
         evidence->words = evidence->words || word;
-        evidence->titles =
-            evidence->titles || (word && !json_member(evidence->map, name->data) && is_title(name->data));
-        record_neighbor(evidence, node, name->data);
+        evidence->titles = evidence->titles || (word && !json_member(evidence->map, link->key) && is_title(link->key));
+        record_neighbor(evidence, node, link->key);
     }
 
     for (guint i = 0; json_list(value) && i < json_array_get_length(json_list(value)); i++) {
@@ -170,10 +159,9 @@ static bool has_neighbors(AdjacencyEvidence *evidence, const char *node)
  * are more usual in settings, so they need enough such links to join all keys. */
 bool json_is_adjacency(JsonObject *map)
 {
-    g_autoptr(GList) names = map ? json_object_get_members(map) : NULL;
     AdjacencyEvidence evidence = { .map = map };
-    for (const GList *name = names; name; name = name->next)
-        if (!has_neighbors(&evidence, name->data))
+    FOR_MEMBERS (node, members_of_object(map))
+        if (!has_neighbors(&evidence, node->key))
             return false;
 
     return evidence.shared &&
@@ -182,9 +170,8 @@ bool json_is_adjacency(JsonObject *map)
 
 static bool has_only_numbers(JsonNode *list)
 {
-    g_autoptr(GList) values = json_values(list);
-    for (const GList *value = values; value; value = value->next)
-        if (is_container(value->data) || !is_link_value(value->data))
+    FOR_MEMBERS (item, members_of(list))
+        if (is_container(item->value) || !is_link_value(item->value))
             return false;
     return true;
 }
@@ -213,10 +200,9 @@ bool json_may_be_adjacency(JsonObject *map)
 
 bool json_is_full_matrix(JsonObject *map)
 {
-    g_autoptr(GList) names = json_object_get_members(map);
-    for (const GList *row = names; row; row = row->next)
-        for (const GList *column = names; column; column = column->next) {
-            JsonNode *cell = json_member(json_map(json_member(map, row->data)), column->data);
+    FOR_MEMBERS (row, members_of_object(map))
+        FOR_MEMBERS (column, members_of_object(map)) {
+            JsonNode *cell = json_child(row->value, column->key);
             if (!cell || is_container(cell))
                 return false;
         }
@@ -320,15 +306,14 @@ const char *json_wrapped_key(JsonObject *object)
 {
     static const char *const usual[] = { "data",     "pingData", "latencies", "matrix", "adjacency",
                                          "topology", "network",  "graph",     "result", NULL };
-    g_autoptr(GList) names = object ? json_object_get_members(object) : NULL;
     const char *found = NULL;
     guint containers = 0;
-    for (const GList *name = names; name; name = name->next) {
-        if (!is_container(json_member(object, name->data)))
+    FOR_MEMBERS (member, members_of_object(object)) {
+        if (!is_container(member->value))
             continue;
-        if (g_strv_contains(usual, name->data))
-            return name->data;
-        found = name->data;
+        if (g_strv_contains(usual, member->key))
+            return member->key;
+        found = member->key;
         containers++;
     }
     return containers == 1 ? found : NULL;
