@@ -5,6 +5,7 @@
 #include <stdlib.h>
 
 #include "core/compare.h"
+#include "core/each.h"
 #include "dataset/latencies_form.h"
 
 #define WORK_MOST 2e10              /* limit for the loop steps that estimate missing values: about 20 s */
@@ -94,8 +95,6 @@ uint64_t latencies_fill_reverse(Latencies *l)
 /* Lists the columns with known latencies for each row.  The list of row i starts at columns[first[i]]. */
 typedef struct { GArray *columns; size_t *first; } Known;
 
-typedef struct { uint32_t from, to; double value; } Filled;
-
 static Known find_known(const Latencies *l)
 {
     Known known = { g_array_new(FALSE, FALSE, sizeof(uint32_t)), g_new0(size_t, l->rows + 1) };
@@ -146,7 +145,7 @@ static void find_each(const Latencies *l, uint32_t i, GArray *found)
 {
     for (uint32_t j = 0; j < l->rows; j++) {
         if (!is_hole(l, i, j)) continue;
-        Filled filled = { i, j, INFINITY };
+        LatencyPair filled = { INFINITY, i, j };
         for (uint32_t k = 0; k < l->rows; k++) {
             double sum = *cell(l, i, k) + *cell(l, k, j);
             if (k != i && k != j && sum < filled.value) filled.value = sum;         /* no effect if `sum` is NaN */
@@ -162,7 +161,7 @@ static int64_t fill_two_hop(Latencies *l)
     Known known = find_known(l);
     g_autofree double *best = g_new(double, l->rows);
     g_autoptr(GArray) rows = g_array_new(FALSE, FALSE, sizeof(uint32_t));
-    g_autoptr(GArray) found = g_array_new(FALSE, FALSE, sizeof(Filled));
+    g_autoptr(GArray) found = g_array_new(FALSE, FALSE, sizeof(LatencyPair));
     double work = 0, n = l->rows;
     int64_t filled = 0;
     for (uint32_t i = 0; i < l->rows; i++) {
@@ -173,13 +172,12 @@ static int64_t fill_two_hop(Latencies *l)
     }
     for (guint r = 0; r < rows->len && work <= WORK_MOST; r++)
         filled += (int64_t)fill_row(l, &known, g_array_index(rows, uint32_t, r), best);
-    for (guint i = 0; i < found->len && work <= WORK_MOST; i++, filled++) {
-        const Filled *one = &g_array_index(found, Filled, i);
-        *cell(l, one->from, one->to) = one->value;
-    }
     g_array_unref(known.columns);
     g_free(known.first);
-    return work <= WORK_MOST ? filled : -1;
+    if (work > WORK_MOST) return -1;
+
+    FOR_ITEMS (const LatencyPair, pair, found) *cell(l, pair->from, pair->to) = pair->value;
+    return filled + found->len;
 }
 
 /* Reports the missing values.  `rest` is the end of the message.  Returns false. */

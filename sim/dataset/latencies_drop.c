@@ -2,6 +2,7 @@
 /* Removes places that lack latencies, and finds out whether that is good advice. */
 #include <math.h>
 
+#include "core/each.h"
 #include "dataset/latencies_form.h"
 
 enum { PLACES_NAMED = 8 };
@@ -75,12 +76,10 @@ static void note_removal(Latencies *l, const GArray *places, const char *reason)
 static void renumber_pairs(GArray *pairs, const bool *gone, const uint32_t *numbers)
 {
     guint kept = 0;
-    for (guint i = 0; i < pairs->len; i++) {
-        LatencyPair pair = g_array_index(pairs, LatencyPair, i);
-        if (!gone[pair.from] && !gone[pair.to])
+    FOR_ITEMS (const LatencyPair, pair, pairs)
+        if (!gone[pair->from] && !gone[pair->to])
             g_array_index(pairs, LatencyPair, kept++) =
-                (LatencyPair){ pair.value, numbers[pair.from], numbers[pair.to] };
-    }
+                (LatencyPair){ pair->value, numbers[pair->from], numbers[pair->to] };
     g_array_set_size(pairs, kept);
 }
 

@@ -20,6 +20,7 @@ uint32_t trace_node(TraceDraft *draft, const char *name, bool up)
     uint32_t number = name ? GPOINTER_TO_UINT(g_hash_table_lookup(draft->numbers, name)) : 0;
     if (number) return number - 1;
     g_array_append_val(draft->up_first, up);
+    if (name) g_strv_builder_add(draft->names, name);
     if (name) g_hash_table_insert(draft->numbers, g_strdup(name), GUINT_TO_POINTER(draft->up_first->len));
     return draft->trace->nodes++;
 }
@@ -144,18 +145,6 @@ static void tell(const TraceDraft *draft, const char *guess)
     file_note(draft->text->file, note->str, draft->roles->str);
 }
 
-/* Returns the names in the order of the nodes; NULL if there are none. */
-static char **names_of(GHashTable *numbers, uint32_t nodes)
-{
-    if (!nodes || g_hash_table_size(numbers) != nodes) return NULL;
-    char **names = g_new0(char *, nodes + 1);
-    GHashTableIter iter;
-    gpointer name, number;
-    g_hash_table_iter_init(&iter, numbers);
-    while (g_hash_table_iter_next(&iter, &name, &number)) names[GPOINTER_TO_UINT(number) - 1] = g_strdup(name);
-    return names;
-}
-
 /* Says which format was assumed, and how to choose another.  Free the text. */
 static char *guess_text(TraceFormat format)
 {
@@ -180,8 +169,10 @@ static Trace *load(const char *path, TraceFormat format, double unit, LoadMode m
     g_autoptr(Trace) trace = g_new0(Trace, 1);
     g_autoptr(GArray) up_first = g_array_new(FALSE, FALSE, sizeof(bool));
     g_autoptr(GHashTable) numbers = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
-    TraceDraft draft = { .text = &text, .trace = trace, .up_first = up_first, .numbers = numbers, .error = error,
-                         .source = path, .unit = unit, .notes = notes, .roles = roles, .identifies = mode == IDENTIFY };
+    g_autoptr(GStrvBuilder) names = g_strv_builder_new();
+    TraceDraft draft = { .text = &text, .trace = trace, .up_first = up_first, .numbers = numbers, .names = names,
+                         .error = error, .source = path, .unit = unit, .notes = notes, .roles = roles,
+                         .identifies = mode == IDENTIFY };
     trace->changes = g_array_new(FALSE, FALSE, sizeof(TraceChange));
     trace->reaches = g_array_new(FALSE, FALSE, sizeof(TraceReach));
     trace->format = format ? format : guess(&draft);
@@ -192,7 +183,7 @@ static Trace *load(const char *path, TraceFormat format, double unit, LoadMode m
     trace->up_first = g_array_steal(up_first, NULL);
     sort_changes(trace);
     if (draft.reading) note_reading(&draft);
-    trace->names = names_of(numbers, trace->nodes);
+    if (trace->nodes && g_hash_table_size(numbers) == trace->nodes) trace->names = g_strv_builder_end(names);
     g_autofree char *cases = trace->names ? names_doubt_note(trace->names, trace->nodes) : NULL;
     g_autofree char *shown = cases ? error_text(cases) : NULL;
     if (shown) g_string_append_printf(notes, "%s%s", notes->len ? "; " : "", shown);

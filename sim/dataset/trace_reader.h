@@ -9,6 +9,7 @@ typedef struct {
     Trace *trace;
     GArray *up_first;           /* array of bool, one per node: true if it is up before its first change */
     GHashTable *numbers;        /* maps the name of a node to (node number + 1) */
+    GStrvBuilder *names;        /* in the order of the nodes */
     GError **error;             /* receives the error if reading fails */
     const char *source;         /* the file with the choices of the user (core/table/source.h) */
     double unit;                /* the unit that the user has chosen, in ns; 0: none */

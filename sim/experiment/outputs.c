@@ -206,49 +206,46 @@ static bool change(const Output *output, OutputKind kind, OutputWriter *writer, 
 
 /* ---- writing ---- */
 
+/* The new content of an output. */
 typedef struct {
+    const Output *output;
     const char *bytes;
     gsize length;
 } Content;
 
-static bool has_content(const char *path, Content content)
+static bool is_written(Content content)
 {
-    g_autoptr(GMappedFile) file = output_content(path);
+    g_autoptr(GMappedFile) file = output_content(content.output->path);
     return file && g_mapped_file_get_length(file) == content.length &&
            (!content.length || memcmp(g_mapped_file_get_contents(file), content.bytes, content.length) == 0);
 }
 
-typedef struct {
-    const Output *output;
-    Content content;
-} Replacement;
-
 static bool record_and_write(const char *path, const void *data, GError **error)
 {
-    const Replacement *replacement = data;
-    output_record_bytes(replacement->output, replacement->content.bytes, replacement->content.length);
-    return file_write(path, replacement->content.bytes, (gssize)replacement->content.length, error);
+    const Content *content = data;
+    output_record_bytes(content->output, content->bytes, content->length);
+    return file_write(path, content->bytes, (gssize)content->length, error);
 }
 
-static bool write_regular(const Output *output, OutputKind kind, Content content, GError **error)
+static bool write_regular(Content content, OutputKind kind, GError **error)
 {
+    const Output *output = content.output;
     if (output->describes && kind != OUTPUT_EXPORT && !output_is_input(output->path))
         output_record_kind(output, kind);
 
-    Replacement replacement = { output, content };
-    if (!has_content(output->path, content))
-        return change(output, kind, record_and_write, &replacement, error);
+    if (!is_written(content))
+        return change(output, kind, record_and_write, &content, error);
 
     /* An equal text gets no checksum, because it can be the user's original, as with `plot --style`. */
     return kind == OUTPUT_TEXT ? file_write(output->path, content.bytes, (gssize)content.length, error)
-                               : record_and_write(output->path, &replacement, error);
+                               : record_and_write(output->path, &content, error);
 }
 
 bool output_write(const char *directory, const char *name, OutputKind kind, const char *bytes, gssize length,
                   GError **error)
 {
     g_auto(Output) output = output_to_write(directory, name);
-    Content content = { bytes, length < 0 ? strlen(bytes) : (gsize)length };
+    Content content = { &output, bytes, length < 0 ? strlen(bytes) : (gsize)length };
     if (!has_read_all(output.path, error))
         return false;
 
@@ -263,18 +260,18 @@ bool output_write(const char *directory, const char *name, OutputKind kind, cons
     GStatBuf about;
     if (g_lstat(output.path, &about) == 0 && (S_ISFIFO(about.st_mode) || S_ISCHR(about.st_mode)))
         return file_write_stream(output.path, bytes, content.length, false, error);
-    return write_regular(&output, kind, content, error);
+    return write_regular(content, kind, error);
 }
 
 bool output_write_named(const char *path, const char *text, GError **error)
 {
     g_auto(Output) output = output_named(path);
-    Content content = { text, strlen(text) };
+    Content content = { &output, text, strlen(text) };
     if (!has_read_all(path, error))
         return false;
 
     return file_is_stream(path) ? file_write_stream(path, text, content.length, true, error)
-                                : write_regular(&output, OUTPUT_TEXT, content, error);
+                                : write_regular(content, OUTPUT_TEXT, error);
 }
 
 bool output_write_with(const char *path, OutputWriter *writer, const void *data, GError **error)

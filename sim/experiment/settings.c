@@ -72,10 +72,9 @@ static char *goals_of(const char *scenario)
     GString *goals = g_string_new("");
     for (guint i = 0; text && i < text->sections->len; i++) {
         const Section *section = text->sections->pdata[i];
-        for (guint e = 0; e < section->entries->len && strcmp(section->kind, "expect") == 0; e++) {
-            const Entry *entry = &g_array_index(section->entries, Entry, e);
+        if (strcmp(section->kind, "expect") != 0) continue;
+        FOR_ENTRIES (entry, section)
             g_string_append_printf(goals, "[%s] %s = %s\n", section->title, entry->key, entry->value);
-        }
     }
     return g_string_free(goals, FALSE);
 }

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "core/compare.h"
+#include "core/each.h"
 #include "core/random.h"
 #include "graph/door.h"
 
@@ -74,13 +75,12 @@ static NodeId source_at(const Finder *finder, uint32_t i)
 
 static void set_failed(Finder *finder, const GArray *elements, bool failed)
 {
-    for (guint i = 0; i < elements->len; i++) {
-        GraphElement element = g_array_index(elements, GraphElement, i);
-        if (element.b == NODE_NONE)
-            finder->failed[element.a] = failed;
+    FOR_ITEMS (const GraphElement, element, elements) {
+        if (element->b == NODE_NONE)
+            finder->failed[element->a] = failed;
         else
-            finder->failed[graph_find(finder->graph, element.a, element.b)] =
-                finder->failed[graph_find(finder->graph, element.b, element.a)] = failed;
+            finder->failed[graph_find(finder->graph, element->a, element->b)] =
+                finder->failed[graph_find(finder->graph, element->b, element->a)] = failed;
     }
 }
 

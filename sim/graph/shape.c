@@ -4,17 +4,15 @@
 #include "core/random.h"
 #include "graph/analyse.h"
 #include "graph/door.h"
+#include "graph/edges.h"
 
 static Graph *undirected(const Graph *views)
 {
-    uint32_t count = views->first[views->nodes];
-    g_autofree NodeId *from = g_new(NodeId, (size_t)count + 1), *to = g_new(NodeId, (size_t)count + 1);
+    Edges edges = { 0 };
     for (NodeId v = 0; v < views->nodes; v++)
-        for (uint32_t i = views->first[v]; i < views->first[v + 1]; i++) {
-            from[i] = v;
-            to[i] = views->links[i].to;
-        }
-    return graph_new(views->nodes, from, to, count);
+        for (uint32_t i = views->first[v]; i < views->first[v + 1]; i++)
+            edges_add(&edges, v, views->links[i].to);
+    return edges_graph(&edges, views->nodes);
 }
 
 bool shape_clustering(const Graph *views, double *clustering, GError **error)

@@ -69,8 +69,10 @@ const char *query_text(sqlite3_stmt *row, int column)
 
 double query_number(sqlite3_stmt *row, int column)
 {
-    int type = sqlite3_column_type(row, column);
-    return type == SQLITE_FLOAT || type == SQLITE_INTEGER ? sqlite3_column_double(row, column) : NAN;
+    /* One access to the column takes half as long as two.  The value needs no lock, because one thread reads it. */
+    sqlite3_value *value = sqlite3_column_value(row, column);
+    int type = sqlite3_value_type(value);
+    return type == SQLITE_FLOAT || type == SQLITE_INTEGER ? sqlite3_value_double(value) : NAN;
 }
 
 bool sql_execute(sqlite3_stmt *statement)
