@@ -102,6 +102,60 @@ static bool open_table(Sheet *table, const char *path, guint *at, GError **error
     return sheet_open(table, path, 2, error) && sheet_columns(table, without_peers, COLUMNS, at, error);
 }
 
+static bool read_towns(Sheet *table, guint *at, MissingCoordinates missing, GArray *towns, GError **error)
+{
+    if (!table->rows)
+        return text_fault(table->text, SIM_ERROR_SYNTAX, error,
+                          "no cities found; write lines 'NAME, LATITUDE, LONGITUDE, WEIGHT'");
+
+    if (table->titles && at[NAME] == SHEET_NONE)
+        find_other_names(table, at);
+
+    bool unnamed = table->width < COLUMNS && cell_is_quantity(sheet_cell(table, 0, 0));
+    if (!table->titles && !table->source.keys->len && (table->width > COLUMNS || unnamed))
+        return sheet_fault(table, 0, SIM_ERROR_SYNTAX, error,
+                           "%u columns without titles; write 'NAME, LATITUDE, "
+                           "LONGITUDE, WEIGHT', or add a header with these words",
+                           table->width);
+
+    double total = 0;
+    guint dropped = 0;
+    for (guint row = 0; row < table->rows; row++) {
+        Town town;
+        if (table->titles && at[WEIGHT] != SHEET_NONE && cell_is_missing(sheet_cell(table, row, at[WEIGHT])))
+            continue;
+
+        bool incomplete = lacks_coordinates(table, row, at);
+        if (incomplete && missing == COORDINATES_DROP) {
+            dropped++;
+            continue;
+        }
+        if (!read_town(table, row, at, &town, error)) {
+            error_append(error, incomplete ? "to leave such rows out, write cities(FILE, missing = drop)" : NULL);
+            return false;
+        }
+
+        town.name = sheet_name(table, row, at[NAME]);
+        total += town.weight;
+        g_array_append_val(towns, town);
+    }
+
+    if (dropped == table->rows)
+        return sheet_fault(table, 0, SIM_ERROR_RANGE, error, "no city has coordinates; add them");
+    if (total == 0)
+        return sheet_fault(table, 0, SIM_ERROR_RANGE, error,
+                           "no city has a weight above 0; add them, or remove the column");
+
+    if (dropped)
+        sheet_note(table, "%u without coordinates left out", dropped);
+    if (towns->len + dropped < table->rows)
+        sheet_note(table, "%u without a weight left out", table->rows - towns->len - dropped);
+    if (at[WEIGHT] >= table->width && !table_source_value(&table->source, "weight"))
+        sheet_note(table, "no column 'weight', so all cities have the same weight");
+    sheet_tell(table);
+    return true;
+}
+
 GArray *cities_load(const char *path, MissingCoordinates missing, GError **error)
 {
     g_auto(Sheet) table = { 0 };
@@ -111,63 +165,7 @@ GArray *cities_load(const char *path, MissingCoordinates missing, GError **error
         return NULL;
     }
 
-    if (!table.rows) {
-        text_fault(table.text, SIM_ERROR_SYNTAX, error,
-                   "no cities found; write lines 'NAME, LATITUDE, LONGITUDE, WEIGHT'");
-        return NULL;
-    }
-
-    if (table.titles && at[NAME] == SHEET_NONE)
-        find_other_names(&table, at);
-
-    bool unnamed = table.width < COLUMNS && cell_is_quantity(sheet_cell(&table, 0, 0));
-    if (!table.titles && !table.source.keys->len && (table.width > COLUMNS || unnamed)) {
-        sheet_fault(&table, 0, SIM_ERROR_SYNTAX, error,
-                    "%u columns without titles; write 'NAME, LATITUDE, "
-                    "LONGITUDE, WEIGHT', or add a header with these words",
-                    table.width);
-        return NULL;
-    }
-
     g_autoptr(GArray) towns = g_array_new(FALSE, FALSE, sizeof(Town));
     g_array_set_clear_func(towns, town_clear);
-    double total = 0;
-    guint dropped = 0;
-    for (guint row = 0; row < table.rows; row++) {
-        Town town;
-        if (table.titles && at[WEIGHT] != SHEET_NONE && cell_is_missing(sheet_cell(&table, row, at[WEIGHT])))
-            continue;
-
-        bool incomplete = lacks_coordinates(&table, row, at);
-        if (incomplete && missing == COORDINATES_DROP) {
-            dropped++;
-            continue;
-        }
-        if (!read_town(&table, row, at, &town, error)) {
-            error_append(error, incomplete ? "to leave such rows out, write cities(FILE, missing = drop)" : NULL);
-            return NULL;
-        }
-
-        town.name = sheet_name(&table, row, at[NAME]);
-        total += town.weight;
-        g_array_append_val(towns, town);
-    }
-
-    if (dropped == table.rows) {
-        sheet_fault(&table, 0, SIM_ERROR_RANGE, error, "no city has coordinates; add them");
-        return NULL;
-    }
-    if (total == 0) {
-        sheet_fault(&table, 0, SIM_ERROR_RANGE, error, "no city has a weight above 0; add them, or remove the column");
-        return NULL;
-    }
-
-    if (dropped)
-        sheet_note(&table, "%u without coordinates left out", dropped);
-    if (towns->len + dropped < table.rows)
-        sheet_note(&table, "%u without a weight left out", table.rows - towns->len - dropped);
-    if (at[WEIGHT] >= table.width && !table_source_value(&table.source, "weight"))
-        sheet_note(&table, "no column 'weight', so all cities have the same weight");
-    sheet_tell(&table);
-    return g_steal_pointer(&towns);
+    return read_towns(&table, at, missing, towns, error) ? g_steal_pointer(&towns) : NULL;
 }

@@ -6,6 +6,7 @@
 
 #include "core/compare.h"
 #include "core/each.h"
+#include "core/owner.h"
 #include "dataset/latencies_form.h"
 
 #define WORK_MOST 2e10              /* limit for the loop steps that estimate missing values: about 20 s */
@@ -95,9 +96,9 @@ uint64_t latencies_fill_reverse(Latencies *l)
 /* Lists the columns with known latencies for each row.  The list of row i starts at columns[first[i]]. */
 typedef struct { GArray *columns; size_t *first; } Known;
 
-static Known find_known(const Latencies *l)
+static Known find_known(Owner *owner, const Latencies *l)
 {
-    Known known = { g_array_new(FALSE, FALSE, sizeof(uint32_t)), g_new0(size_t, l->rows + 1) };
+    Known known = { owner_array(owner, uint32_t), owner_alloc(owner, size_t, l->rows + 1) };
     for (uint32_t i = 0; i < l->rows; i++) {
         for (uint32_t j = 0; j < l->rows; j++)
             if (i != j && !is_hole(l, i, j)) g_array_append_val(known.columns, j);
@@ -158,7 +159,8 @@ static void find_each(const Latencies *l, uint32_t i, GArray *found)
  * this would take too long. */
 static int64_t fill_two_hop(Latencies *l)
 {
-    Known known = find_known(l);
+    g_autoptr(Owner) owner = owner_new();
+    Known known = find_known(owner, l);
     g_autofree double *best = g_new(double, l->rows);
     g_autoptr(GArray) rows = g_array_new(FALSE, FALSE, sizeof(uint32_t));
     g_autoptr(GArray) found = g_array_new(FALSE, FALSE, sizeof(LatencyPair));
@@ -172,8 +174,6 @@ static int64_t fill_two_hop(Latencies *l)
     }
     for (guint r = 0; r < rows->len && work <= WORK_MOST; r++)
         filled += (int64_t)fill_row(l, &known, g_array_index(rows, uint32_t, r), best);
-    g_array_unref(known.columns);
-    g_free(known.first);
     if (work > WORK_MOST) return -1;
 
     FOR_ITEMS (const LatencyPair, pair, found) *cell(l, pair->from, pair->to) = pair->value;

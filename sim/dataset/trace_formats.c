@@ -33,9 +33,7 @@ static bool read_interval(TraceDraft *draft, char *line)
 
 char *trace_field(char **line)
 {
-    char *field;
-    do field = strsep(line, " \t"); while (field && !*field);
-    return field;
+    return strtok_r(*line, " \t", line);
 }
 
 /* Reads one week of one phone, which becomes one node.  The fields are: user, first state (1: online, 0: offline),

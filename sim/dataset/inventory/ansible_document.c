@@ -62,7 +62,7 @@ static bool survey_group(JsonNode *node, Survey *survey)
 
 static JsonObject *hostvars_of(JsonNode *root)
 {
-    return json_map(json_member(json_map(json_child(root, "_meta")), "hostvars"));
+    return json_map(json_child(json_child(root, "_meta"), "hostvars"));
 }
 
 void ansible_unwrap_texts(JsonNode *node)
@@ -192,8 +192,7 @@ bool ansible_read_document(HostInventory *inventory, JsonNode *root)
     ansible->keeps_ports = lists_endpoints(inventory, root, known);
 
     FOR_MEMBERS (group, members_of(root))
-        if (strcmp(group->key, "_meta") != 0 &&
-            !read_group(&reader, ansible_group(ansible, group->key), group->value))
+        if (strcmp(group->key, "_meta") != 0 && !read_group(&reader, ansible_group(ansible, group->key), group->value))
             return false;
     if (!ansible_rank_groups(ansible))
         return false;

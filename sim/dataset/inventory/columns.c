@@ -264,10 +264,9 @@ static void prepare_scope(Builder *builder, const Scope *scope, GHashTable *fami
         if (is_scalar(member->value) && !key_is_among(member->key, HOST_TITLES))
             add_cells(builder, state->cells, field_below(builder, root, member->key), member->value);
 
-    for (guint d = 0; d < scope->defaults->len; d++) {
-        FOR_MEMBERS (member, members_of_object(scope->defaults->pdata[d]))
+    FOR_POINTERS (JsonObject, defaults, scope->defaults)
+        FOR_MEMBERS (member, members_of_object(defaults))
             add_cells(builder, state->cells, field_below(builder, root, member->key), member->value);
-    }
 }
 
 static void reach(Builder *builder, const GPtrArray *scopes)

@@ -143,10 +143,9 @@ static bool has_attributes(const JsonPlace *row, GHashTable *attributes)
 static GHashTable *attributes_of(const JsonPlace *table)
 {
     GHashTable *attributes = g_hash_table_new(g_str_hash, g_str_equal);
-    for (const JsonPlace *row = table + 1; row < table->end; row = row->end) {
+    for (const JsonPlace *row = table + 1; row < table->end; row = row->end)
         FOR_MEMBERS (member, members_of_object(is_collection(row) ? NULL : json_map(row->node)))
             g_hash_table_add(attributes, (char *)member->key);
-    }
     return attributes;
 }
 
@@ -320,8 +319,8 @@ static bool is_plain_table(HostInventory *inventory, JsonPlace *place)
     if (!object)
         return !first || json_list(first) ||
                key_is_among(inventory_text(inventory, first), HOST_TITLES "|" NAME_TITLES);
-    if (json_has_titled_rows(object) || (json_child(first, "0") && !json_member(object, "0") &&
-                                         place[1].node == first && !holds_key(place, HOST_KEYS)))
+    if (json_has_titled_rows(object) ||
+        (json_child(first, "0") && !json_member(object, "0") && place[1].node == first && !holds_key(place, HOST_KEYS)))
         return true;
 
     bool is_titled = false;

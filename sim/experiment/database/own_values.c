@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "core/each.h"
+#include "core/owner.h"
 #include "experiment/database/additions.h"
 #include "experiment/database/schema.h"
 
@@ -14,14 +15,9 @@ typedef struct {
 } FilledColumn;
 
 struct OwnValues {
-    GPtrArray *additions;
+    Owner *owner;
     GArray *columns; /* of FilledColumn */
 };
-
-static void filled_column_clear(gpointer column)
-{
-    g_hash_table_unref(((FilledColumn *)column)->keys);
-}
 
 static const char *key_column(const char *table)
 {
@@ -60,16 +56,16 @@ static const char *table_of(const char *stored)
 OwnValues *own_values_find(sqlite3 *db)
 {
     OwnValues *values = g_new(OwnValues, 1);
-    values->additions = additions_find(db);
-    values->columns = g_array_new(FALSE, FALSE, sizeof(FilledColumn));
-    g_array_set_clear_func(values->columns, filled_column_clear);
+    values->owner = owner_new();
+    values->columns = owner_array(values->owner, FilledColumn);
+    const GPtrArray *additions = owner_take(values->owner, additions_find(db));
 
-    FOR_POINTERS (const Addition, addition, values->additions) {
+    FOR_POINTERS (const Addition, addition, additions) {
         const char *table = table_of(addition->table);
         if (addition->kind != ADDED_COLUMN || !table || g_str_equal(table, "percentile")) /* no run replaces its rows */
             continue;
 
-        FilledColumn filled = { addition, table, keys_with_values(db, addition) };
+        FilledColumn filled = { addition, table, owner_take(values->owner, keys_with_values(db, addition)) };
         g_array_append_val(values->columns, filled);
     }
     return values;
@@ -80,8 +76,7 @@ void own_values_free(OwnValues *values)
     if (!values)
         return;
 
-    g_array_unref(values->columns);
-    g_ptr_array_unref(values->additions);
+    owner_free(values->owner);
     g_free(values);
 }
 

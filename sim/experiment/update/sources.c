@@ -9,9 +9,9 @@
 #include "experiment/update/text_inputs.h"
 
 typedef struct {
-    char *directory;   /* in earlier/; NULL for the present results */
-    char *text_inputs; /* its value in `meta`; may be NULL */
-    GArray *runs;      /* of ReusedRun: those that no earlier source has */
+    const char *directory; /* in earlier/; NULL for the present results */
+    char *text_inputs;     /* its value in `meta`; may be NULL */
+    GArray *runs;          /* of ReusedRun: those that no earlier source has */
 } RunSource;
 
 typedef struct {
@@ -22,41 +22,25 @@ typedef struct {
     GHashTable *planned; /* set of the ids of all runs that have been found */
 } Search;
 
-static void source_free(gpointer data)
-{
-    RunSource *source = data;
-    g_free(source->directory);
-    g_free(source->text_inputs);
-    g_array_unref(source->runs);
-    g_free(source);
-}
-
 static Search search_new(RunSources *sources, const Writer *writer, const Plan *plan)
 {
-    *sources = (RunSources){ .list = g_ptr_array_new_with_free_func(source_free) };
+    Owner *owner = owner_new();
+    *sources = (RunSources){ .owner = owner, .list = owner_array(owner, RunSource) };
     g_autofree char *lineage = database_meta(writer->db, META_LINEAGE);
     g_autofree char *fingerprints = reusable_fingerprints(plan);
     return (Search){ .sources = sources,
                      .plan = plan,
-                     .tags = archive_tags(BANYAN_VERSION, lineage, fingerprints),
-                     .row_runs = g_new0(uint32_t, numbering_groups(plan)),
-                     .planned = g_hash_table_new_full(g_int64_hash, g_int64_equal, g_free, NULL) };
+                     .tags = owner_take(owner, archive_tags(BANYAN_VERSION, lineage, fingerprints)),
+                     .row_runs = owner_alloc(owner, uint32_t, numbering_groups(plan)),
+                     .planned = owner_take(owner, g_hash_table_new_full(g_int64_hash, g_int64_equal, g_free, NULL)) };
 }
-
-static void search_clear(Search *search)
-{
-    g_strfreev(search->tags);
-    g_free(search->row_runs);
-    g_hash_table_unref(search->planned);
-}
-G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(Search, search_clear)
 
 /* ---- finding ---- */
 
 /* Returns those of the runs that the plan asks for, and that no source has provided yet. */
 static GArray *new_runs(const Search *search, const GArray *runs)
 {
-    GArray *found = g_array_new(FALSE, FALSE, sizeof(ReusedRun));
+    GArray *found = owner_array(search->sources->owner, ReusedRun);
     FOR_ITEMS (const ReusedRun, run, runs) {
         bool is_needed = numbering_run(search->plan, run->planned, &(uint64_t){ 0 });
         if (is_needed && !g_hash_table_contains(search->planned, &run->planned))
@@ -74,8 +58,9 @@ static void add_source(Search *search, sqlite3 *db, const char *directory, GArra
         search->sources->from_copies += directory != NULL;
     }
 
-    RunSource source = { g_strdup(directory), database_meta(db, META_TEXT_INPUTS), g_array_ref(runs) };
-    g_ptr_array_add(search->sources->list, g_memdup2(&source, sizeof source));
+    Owner *owner = search->sources->owner;
+    RunSource source = { directory, owner_take(owner, database_meta(db, META_TEXT_INPUTS)), runs };
+    g_array_append_val(search->sources->list, source);
 }
 
 static bool take_present(Search *search, const Writer *writer, GError **error)
@@ -84,7 +69,7 @@ static bool take_present(Search *search, const Writer *writer, GError **error)
     if (!reusable_find(&reusable, writer->db, writer->path, search->plan, error))
         return false;
 
-    g_autoptr(GArray) runs = new_runs(search, reusable.runs);
+    GArray *runs = new_runs(search, reusable.runs);
     if (runs->len)
         add_source(search, writer->db, NULL, runs);
     search->sources->obstacle = g_steal_pointer(&reusable.obstacle);
@@ -107,7 +92,7 @@ static void take_copy(Search *search, const char *directory)
     g_autoptr(sqlite3) db = has_incomplete_row(search, directory) ? archive_open(directory) : NULL;
     g_auto(ReusableRuns) reusable = { 0 };
     if (db && reusable_find(&reusable, db, directory, search->plan, NULL)) {
-        g_autoptr(GArray) runs = new_runs(search, reusable.runs);
+        GArray *runs = new_runs(search, reusable.runs);
         if (runs->len && output_results_are_intact(directory))
             add_source(search, db, directory, runs);
     }
@@ -125,12 +110,12 @@ static void take_copies(Search *search, char *const *directories, bool whole)
 
 bool run_sources_find(RunSources *sources, const Writer *writer, const Plan *plan, GError **error)
 {
-    g_auto(Search) search = search_new(sources, writer, plan);
+    Search search = search_new(sources, writer, plan);
     if (!sql_check(writer->path, error))
         return false;
 
     /* A copy of the whole plan comes first, because it also has the data for figures in the right replication. */
-    g_auto(GStrv) directories = archive_directories(writer);
+    char **directories = owner_take(sources->owner, archive_directories(writer));
     take_copies(&search, directories, true);
     if (!take_present(&search, writer, error))
         return false;
@@ -148,7 +133,7 @@ bool run_sources_need_copies(const Writer *writer, const Plan *plan)
         return false;
 
     g_auto(RunSources) sources = { 0 };
-    g_auto(Search) search = search_new(&sources, writer, plan);
+    Search search = search_new(&sources, writer, plan);
     if (!take_present(&search, writer, NULL))
         return false;
 
@@ -159,7 +144,7 @@ bool run_sources_need_copies(const Writer *writer, const Plan *plan)
 
 void run_sources_clear(RunSources *sources)
 {
-    g_clear_pointer(&sources->list, g_ptr_array_unref);
+    g_clear_pointer(&sources->owner, owner_free);
     g_clear_pointer(&sources->obstacle, g_free);
 }
 
@@ -169,7 +154,7 @@ bool run_sources_copy(const RunSources *sources, const Plan *plan, const char *p
                       GError **error)
 {
     g_autofree char *text_inputs = NULL;
-    FOR_POINTERS (const RunSource, source, sources->list) {
+    FOR_ITEMS (const RunSource, source, sources->list) {
         g_autofree char *file = source->directory ? database_path(source->directory) : g_strdup(present);
         if (!reusable_copy(source->runs, plan, file, db, path, error))
             return false;

@@ -3,11 +3,13 @@
  *
  * The copies are only read.  One that is not as Banyan has written it is passed over. */
 #pragma once
+#include "core/owner.h"
 #include "experiment/database/writer.h"
 #include "scenario/plan.h"
 
 typedef struct {
-    GPtrArray *list;
+    Owner *owner; /* of the list, and of what was needed to find it */
+    GArray *list;
     uint64_t needed;      /* number of the reused runs */
     uint64_t from_copies; /* number of those that come from earlier/ */
     char *obstacle;       /* see ReusableRuns; NULL also if no run is missing */

@@ -3,6 +3,7 @@
 #include <math.h>
 
 #include "core/error.h"
+#include "core/owner.h"
 #include "experiment/meta.h"
 #include "experiment/metric_changes.h"
 #include "experiment/numbering.h"
@@ -34,23 +35,15 @@ typedef struct {
     GHashTable *by_name;
 } Comparison;
 
-static Comparison comparison_new(const Plan *plan, sqlite3 *then, sqlite3 *now)
+static Comparison comparison_new(Owner *owner, const Plan *plan, sqlite3 *then, sqlite3 *now)
 {
     return (Comparison){ .plan = plan,
                          .then = then,
                          .now = now,
-                         .earlier_row = g_new(uint64_t, numbering_groups(plan)),
-                         .metrics = g_ptr_array_new_with_free_func(g_free),
-                         .by_name = g_hash_table_new(g_str_hash, g_str_equal) };
+                         .earlier_row = owner_alloc(owner, uint64_t, numbering_groups(plan)),
+                         .metrics = owner_take(owner, g_ptr_array_new_with_free_func(g_free)),
+                         .by_name = owner_take(owner, g_hash_table_new(g_str_hash, g_str_equal)) };
 }
-
-static void comparison_clear(Comparison *comparison)
-{
-    g_free(comparison->earlier_row);
-    g_hash_table_unref(comparison->by_name);
-    g_ptr_array_unref(comparison->metrics);
-}
-G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(Comparison, comparison_clear)
 
 /* ---- which runs belong together ---- */
 
@@ -238,7 +231,8 @@ static bool compare_with(const char *directory, const Writer *writer, const Plan
     if (meta_has_value(then, "version", BANYAN_VERSION))
         return false;
 
-    g_auto(Comparison) comparison = comparison_new(plan, then, writer->db);
+    g_autoptr(Owner) owner = owner_new();
+    Comparison comparison = comparison_new(owner, plan, then, writer->db);
     match_rows(&comparison);
     compare_runs(&comparison);
 

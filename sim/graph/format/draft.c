@@ -21,18 +21,20 @@ static void column_free(gpointer data)
 Draft *draft_new(Text *text, GError **error)
 {
     Draft *draft = g_new0(Draft, 1);
+    Owner *owner = draft->owner = owner_new();
     draft->text = text;
     draft->error = error;
-    draft->ids = g_array_new(FALSE, FALSE, sizeof(uint64_t));
-    draft->by_id = g_hash_table_new(NULL, NULL);
-    draft->by_name = g_hash_table_new(g_str_hash, g_str_equal);
-    draft->names = g_ptr_array_new();
-    draft->x = g_array_new(FALSE, FALSE, sizeof(double));
-    draft->y = g_array_new(FALSE, FALSE, sizeof(double));
-    draft->columns = g_ptr_array_new_with_free_func(column_free);
-    draft->attributes = g_ptr_array_new_with_free_func(column_free);
-    draft->details = g_ptr_array_new_with_free_func(column_free);
-    draft->lines = g_array_new(FALSE, FALSE, sizeof(unsigned));
+    draft->ids = owner_array(owner, uint64_t);
+    draft->by_id = owner_take(owner, g_hash_table_new(NULL, NULL));
+    draft->by_name = owner_take(owner, g_hash_table_new(g_str_hash, g_str_equal));
+    draft->names = owner_pointers(owner);
+    draft->x = owner_array(owner, double);
+    draft->y = owner_array(owner, double);
+    draft->ways = owner_take(owner, g_byte_array_new());
+    draft->columns = owner_take(owner, g_ptr_array_new_with_free_func(column_free));
+    draft->attributes = owner_take(owner, g_ptr_array_new_with_free_func(column_free));
+    draft->details = owner_take(owner, g_ptr_array_new_with_free_func(column_free));
+    draft->lines = owner_array(owner, unsigned);
     draft->strings = g_string_chunk_new(4096);
     draft->notes = g_string_new(NULL);
     return draft;
@@ -40,24 +42,10 @@ Draft *draft_new(Text *text, GError **error)
 
 void draft_free(Draft *draft)
 {
-    g_array_unref(draft->ids);
-    g_hash_table_unref(draft->by_id);
-    g_hash_table_unref(draft->by_name);
-    g_ptr_array_unref(draft->names);
-    g_array_unref(draft->x);
-    g_array_unref(draft->y);
+    owner_free(draft->owner);
     edges_clear(&draft->links);
-    g_clear_pointer(&draft->ways, g_byte_array_unref);
-    g_ptr_array_unref(draft->columns);
-    g_ptr_array_unref(draft->attributes);
-    g_ptr_array_unref(draft->details);
-    g_array_unref(draft->lines);
-    g_clear_pointer(&draft->link_lines, g_array_unref);
-    g_clear_pointer(&draft->value_lines, g_hash_table_unref);
-    g_clear_pointer(&draft->table_lines, g_array_unref);
     if (draft->strings) g_string_chunk_free(draft->strings);
     g_string_free(draft->notes, TRUE);
-    g_free(draft->short_row);
     g_free(draft);
 }
 

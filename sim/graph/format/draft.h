@@ -5,6 +5,7 @@
  * attributes; draft_finish() turns them into a topology.  Functions that fail return false and set the draft's error.
  */
 #pragma once
+#include "core/owner.h"
 #include "core/text.h"
 #include "graph/edges.h"
 #include "graph/format/load_guess.h"
@@ -27,6 +28,7 @@ typedef struct {
 } DraftColumn;
 
 typedef struct {
+    Owner *owner;               /* of the arrays and tables below */
     Text *text;                 /* the file; owned by the caller */
     GError **error;             /* receives the error if reading fails */
     GArray *ids;                /* array of uint64_t: the id of each node; its length is the number of nodes */
@@ -43,7 +45,7 @@ typedef struct {
     bool is_matrix, has_no_link;        /* these three as in GraphDetails */
     double placeholder;
     LinkWay declared;           /* of the links without a mark; WAY_OF_FILE: forward if `directed` is true, else both */
-    GByteArray *ways;           /* a LinkWay for each link; missing elements, or all if it is NULL, are WAY_OF_FILE */
+    GByteArray *ways;           /* a LinkWay for each link; missing elements are WAY_OF_FILE */
     Edges links;
     GPtrArray *columns,         /* array of DraftColumn *: attributes of the links */
               *attributes;      /* array of DraftColumn *: attributes of the nodes */

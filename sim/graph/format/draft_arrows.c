@@ -6,8 +6,6 @@
 
 void draft_link_way(Draft *draft, size_t link, LinkWay way)
 {
-    if (!draft->ways)
-        draft->ways = g_byte_array_new();
     while (draft->ways->len <= link)
         g_byte_array_append(draft->ways, &(guint8){ WAY_OF_FILE }, 1);
 
@@ -17,7 +15,7 @@ void draft_link_way(Draft *draft, size_t link, LinkWay way)
 
 LinkWay draft_way_of(const Draft *draft, size_t link)
 {
-    if (draft->ways && link < draft->ways->len && draft->ways->data[link] != WAY_OF_FILE)
+    if (link < draft->ways->len && draft->ways->data[link] != WAY_OF_FILE)
         return (LinkWay)draft->ways->data[link];
     if (draft->declared != WAY_OF_FILE)
         return draft->declared;

@@ -459,7 +459,7 @@ static bool read_links(Reader *reader)
         return false;
 
     g_autoptr(GPtrArray) roots = parents_take_roots(table, reader->ends);
-    draft->short_row = suspects_short_row(table, reader->ends[0], reader->ends[1]);
+    draft->short_row = owner_take(draft->owner, suspects_short_row(table, reader->ends[0], reader->ends[1]));
     g_autofree char *unread = reader->named || table->width < 3 ? NULL : suspects_unread_peers(table, reader->ends);
     if (unread) draft_note(draft, "%s", unread);
     if (!expand_lists(reader, roots) || !check_log_or_ends(reader) || !check_rows(reader)) return false;

@@ -9,6 +9,7 @@ enum { DEPTH_MOST = 64, LINKS_MOST = 100000000 };
 
 /* The defaults that a graph or subgraph sets itself.  They apply again when it is reopened. */
 typedef struct {
+    Owner *owner;                   /* also of the inner ones */
     GHashTable *of_nodes, *of_edges;
     GHashTable *inner;              /* maps the name of a subgraph in it to its Defaults */
 } Defaults;
@@ -141,28 +142,18 @@ static GHashTable *attributes_new(GHashTable *from)
     return to;
 }
 
-static void defaults_free(void *data)
+static Defaults *defaults_new(Owner *owner)
 {
-    Defaults *defaults = data;
-    g_hash_table_unref(defaults->of_nodes);
-    g_hash_table_unref(defaults->of_edges);
-    g_hash_table_unref(defaults->inner);
-    g_free(defaults);
-}
-
-G_DEFINE_AUTOPTR_CLEANUP_FUNC(Defaults, defaults_free)
-
-static Defaults *defaults_new(void)
-{
-    Defaults *defaults = g_new(Defaults, 1);
-    *defaults = (Defaults){ attributes_new(NULL), attributes_new(NULL),
-                            g_hash_table_new_full(g_str_hash, g_str_equal, g_free, defaults_free) };
+    Defaults *defaults = owner_alloc(owner, Defaults, 1);
+    *defaults = (Defaults){ owner, owner_take(owner, attributes_new(NULL)), owner_take(owner, attributes_new(NULL)),
+                            owner_take(owner, g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL)) };
     return defaults;
 }
 
 static Defaults *defaults_of_subgraph(Defaults *outer, const char *name)
 {
-    if (!g_hash_table_contains(outer->inner, name)) g_hash_table_insert(outer->inner, g_strdup(name), defaults_new());
+    if (!g_hash_table_contains(outer->inner, name))
+        g_hash_table_insert(outer->inner, g_strdup(name), defaults_new(outer->owner));
     return g_hash_table_lookup(outer->inner, name);
 }
 
@@ -190,8 +181,8 @@ static bool take_subgraph(Dot *dot, GArray *nodes, bool is_target, unsigned dept
     g_autoptr(GArray) all = known ? g_array_ref(known) : g_array_new(FALSE, FALSE, sizeof(NodeId));
     g_autoptr(GArray) inside = g_array_new(FALSE, FALSE, sizeof(NodeId));
     if (named && !known) g_hash_table_insert(dot->subgraphs, g_strdup(dot->word->str), g_array_ref(all));
-    g_autoptr(Defaults) unnamed = named ? NULL : defaults_new();
-    Defaults *own = named ? defaults_of_subgraph(dot->own, dot->word->str) : unnamed;
+    g_autoptr(Owner) of_unnamed = named ? NULL : owner_new();
+    Defaults *own = named ? defaults_of_subgraph(dot->own, dot->word->str) : defaults_new(of_unnamed);
     if (take(dot, "{") ? !statements(dot, own, inside, depth + 1)
                        : !known && !draft_fault(dot->draft, "'{' missing after subgraph")) return false;
     g_array_append_vals(all, inside->data, inside->len);
@@ -345,8 +336,7 @@ bool format_dot(Draft *draft)
     skip(&dot);
     if (*dot.p != '{' && !take_word(&dot)) return false;
     if (!take(&dot, "{")) return draft_fault(draft, "'{' missing after the name of the graph");
-    g_autoptr(Defaults) defaults = defaults_new();
-    if (!statements(&dot, defaults, nodes, 1)) return false;
+    if (!statements(&dot, defaults_new(draft->owner), nodes, 1)) return false;
     (void)take(&dot, ";");
     skip(&dot);
     if (*dot.p)

@@ -202,7 +202,7 @@ static void drop_header(Draft *draft, GArray *pairs)
                g_array_index(pairs, IdPair, 0).a, pairs->len - 1);
     g_array_remove_index(pairs, 0);
     if (draft->link_lines) g_array_remove_index(draft->link_lines, 0);
-    if (draft->ways) g_byte_array_remove_index(draft->ways, 0);
+    if (draft->ways->len) g_byte_array_remove_index(draft->ways, 0);
     FOR_POINTERS (const DraftColumn, column, draft->columns) {
         if (column->values) g_array_remove_index(column->values, 0);
         else if (column->texts->len) g_ptr_array_remove_index(column->texts, 0);
@@ -230,7 +230,7 @@ bool format_edgelist(Draft *draft)
         if (!comment && !read_line(&reader, line)) return false;
         if (comment && !reader.comment && strstr(line, "Nodes:")) reader.comment = line;
     }
-    if (!reader.has_heads) g_clear_pointer(&draft->ways, g_byte_array_unref);
+    if (!reader.has_heads) g_byte_array_set_size(draft->ways, 0);
     bool has_counts = !reader.counted && is_header((const IdPair *)pairs->data, pairs->len);
     if (has_counts && reader.after_header) {
         drop_header(draft, pairs);

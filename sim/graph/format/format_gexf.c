@@ -15,9 +15,9 @@ typedef struct {
     GPtrArray *defaults;        /* array of const XmlElement *: the attributes that have a <default> */
 } Declared;
 
-static Declared read_declared(const XmlElement *graph, bool node)
+static Declared read_declared(Owner *owner, const XmlElement *graph, bool node)
 {
-    Declared declared = { g_hash_table_new(g_str_hash, g_str_equal), g_ptr_array_new() };
+    Declared declared = { owner_take(owner, g_hash_table_new(g_str_hash, g_str_equal)), owner_pointers(owner) };
     if (!node) g_hash_table_insert(declared.titles, "weight", "weight");
     for (const XmlElement *list = xml_child(graph, "attributes"); list; list = xml_named(list->next, "attributes")) {
         if (node == (g_strcmp0(xml_attribute(list, "class"), "edge") == 0)) continue;
@@ -29,13 +29,6 @@ static Declared read_declared(const XmlElement *graph, bool node)
     }
     return declared;
 }
-
-static void declared_clear(Declared *declared)
-{
-    g_hash_table_unref(declared->titles);
-    g_ptr_array_unref(declared->defaults);
-}
-G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(Declared, declared_clear)
 
 static void read_values(Draft *draft, const Declared *declared, const XmlElement *item, bool node)
 {
@@ -103,7 +96,7 @@ bool format_gexf(Draft *draft)
     if (!graph) return draft_fault(draft, "no <gexf> with a <graph> found; use a GEXF file");
     const char *default_type = xml_attribute(graph, "defaultedgetype");
     draft->directed = g_strcmp0(default_type, "directed") == 0;
-    g_auto(Declared) of_nodes = read_declared(graph, true), of_edges = read_declared(graph, false);
+    Declared of_nodes = read_declared(draft->owner, graph, true), of_edges = read_declared(draft->owner, graph, false);
     if (!read_nodes(draft, &of_nodes, graph) || !read_edges(draft, &of_edges, graph, default_type)) return false;
     add_default_weights(draft);
     return true;

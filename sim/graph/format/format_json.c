@@ -566,7 +566,7 @@ static bool read_graph(Draft *draft, JsonNode *root, bool whole)
 
 bool format_json(Draft *draft)
 {
-    if (draft->link_lines) draft->value_lines = g_hash_table_new(NULL, NULL);
+    if (draft->link_lines) draft->value_lines = owner_take(draft->owner, g_hash_table_new(NULL, NULL));
     g_autoptr(JsonNode) root = json_load_lines(draft->text, draft->value_lines, draft->error);
     if (!root) return false;
 

@@ -7,6 +7,7 @@
 #include "core/each.h"
 #include "core/error.h"
 #include "core/file_write.h"
+#include "core/owner.h"
 #include "graph/format/entities.h"
 
 enum { COMPLETE_MOST = 20000 };
@@ -407,13 +408,15 @@ static void choose_node_columns(Out *out)
     }
 }
 
-static void out_prepare(Out *out)
+static void out_prepare(Out *out, Owner *owner)
 {
-    out->ids = g_ptr_array_new_with_free_func(g_free);
-    out->node_keys = g_ptr_array_new_with_free_func(g_free);
-    out->link_keys = g_ptr_array_new_with_free_func(g_free);
-    out->node_columns = g_array_new(FALSE, FALSE, sizeof(NodeColumn));
-    out->rows = g_hash_table_new(g_str_hash, g_str_equal);
+    out->ids = owner_take(owner, g_ptr_array_new_with_free_func(g_free));
+    out->node_keys = owner_take(owner, g_ptr_array_new_with_free_func(g_free));
+    out->link_keys = owner_take(owner, g_ptr_array_new_with_free_func(g_free));
+    out->node_columns = owner_array(owner, NodeColumn);
+    out->rows = owner_take(owner, g_hash_table_new(g_str_hash, g_str_equal));
+    if (out->form->needs_labels)
+        out->labels = owner_take(owner, g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL));
 
     choose_ids(out);
     if (out->topology->trees > 1) report(out->copy->lost, "which links belong to which tree");
@@ -421,17 +424,6 @@ static void out_prepare(Out *out)
     for (guint c = 0; out->form->attribute && c < out->topology->columns->len; c++)
         add_key(out, out->link_keys, ((const LinkColumn *)out->topology->columns->pdata[c])->name);
 }
-
-static void out_clear(Out *out)
-{
-    g_ptr_array_unref(out->ids);
-    g_ptr_array_unref(out->node_keys);
-    g_ptr_array_unref(out->link_keys);
-    g_array_unref(out->node_columns);
-    g_hash_table_unref(out->rows);
-}
-
-G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(Out, out_clear)
 
 static void print_graph(FILE *file, const void *data)
 {
@@ -469,12 +461,11 @@ bool topology_write_copy(const Topology *topology, GraphCopy *copy, const char *
                          "%s: a complete overlay with %u nodes has too many links for a file; use up to %d nodes", path,
                          topology->nodes, COMPLETE_MOST);
     g_autoptr(Graph) all = topology->complete ? graph_new_complete(topology->nodes) : NULL;
-    g_auto(Out) out = { .form = form, .topology = topology, .graph = all ? all : topology->graph, .copy = copy };
-    out_prepare(&out);
+    g_autoptr(Owner) owner = owner_new();
+    Out out = { .form = form, .topology = topology, .graph = all ? all : topology->graph, .copy = copy };
+    out_prepare(&out, owner);
     for (uint32_t i = 0; i < out.graph->first[out.graph->nodes] && !out.latencies; i++)
         out.latencies = out.graph->links[i].latency != 0;
-    g_autoptr(GHashTable) labels = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
-    if (form->needs_labels) out.labels = labels;
     out.directed = topology->against || directions_differ(&out);
     g_autofree double *weights = form->attribute || out.latencies ? NULL : topology_edge_weights(topology, path, copy);
     out.weights = weights;
