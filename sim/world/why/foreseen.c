@@ -1,21 +1,16 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "world/why/foreseen.h"
 
+#include "world/observe/drain/quiescence.h"
 #include "world/transport/signal.h"
 #include "world/transport/uplink.h"
 
 typedef struct {
     SimTime time;
-    Message message; /* owns its data, which only a batch has */
+    Message message; /* only a batch has data, which the tracer owns */
     NodeId from, to;
     int reason;
 } ForeseenDrop;
-
-static void foreseen_clear(gpointer data)
-{
-    ForeseenDrop *drop = data;
-    g_free((void *)drop->message.data);
-}
 
 static void copies_count(const World *world, const Message *message, int change)
 {
@@ -30,14 +25,12 @@ static void copies_count(const World *world, const Message *message, int change)
 void foreseen_add(World *world, const Hop *hop, const Message *message, int reason, SimTime time)
 {
     Tracer *tracer = world->observers.tracer;
-    if (!tracer->foreseen) {
+    if (!tracer->foreseen)
         tracer->foreseen = owner_array(tracer->owner, ForeseenDrop);
-        g_array_set_clear_func(tracer->foreseen, foreseen_clear);
-    }
 
     ForeseenDrop drop = { time, *message, hop->from, hop->to, reason };
     drop.message.data_size = may_be_batch(message) ? message->data_size : 0;
-    drop.message.data = g_memdup2(message->data, drop.message.data_size);
+    drop.message.data = owner_take_with(tracer->owner, g_memdup2(message->data, drop.message.data_size), g_free);
     g_array_append_val(tracer->foreseen, drop);
     copies_count(world, message, 1);
 }
@@ -57,19 +50,13 @@ void foreseen_enter(World *world, SimTime time)
     }
 }
 
-typedef struct {
-    const World *world;
-    bool is_found;
-} PayloadSearch;
-
-static void find_early_payload(void *data, const Event *event)
+static bool is_early_payload(const World *world, const Event *event)
 {
-    PayloadSearch *search = data;
-    if (event->class != EVENT_MESSAGE || event->to == event->from || !uplink_is_ahead(search->world, event->from))
-        return;
+    if (event->class != EVENT_MESSAGE || event->to == event->from || !uplink_is_ahead(world, event->from))
+        return false;
 
-    const Body *body = word_body(search->world, event->word);
-    search->is_found |= body && body->message.flags & MESSAGE_PAYLOAD;
+    const Body *body = word_body(world, event->word);
+    return body && body->message.flags & MESSAGE_PAYLOAD;
 }
 
 /* A control message counts as in flight, whether it waits in its uplink or has an event already.  A payload with an
@@ -85,7 +72,5 @@ bool foreseen_changes_result(const World *world)
         if (uplink_is_ahead(world, v))
             return true;
 
-    PayloadSearch search = { world, false };
-    (void)engine_pending(world->engine, find_early_payload, &search);
-    return search.is_found;
+    return any_pending_event(world, is_early_payload);
 }
