@@ -6,22 +6,11 @@
 #include "world/host/models.h"
 #include "world/live/live_overlay.h"
 
-typedef struct {
-    SimTime at;
-    Topology *overlay;
-} Snapshot;
-
-static void snapshot_free(gpointer snapshot)
-{
-    topology_free(((Snapshot *)snapshot)->overlay);
-    g_free(snapshot);
-}
-
-GPtrArray *pilot_run_snapshots(const World *world)
+GHashTable *pilot_run_snapshots(const World *world)
 {
     if (world->pilot_run)
-        return g_ptr_array_ref(world->pilot_run->snapshots);
-    return g_ptr_array_new_with_free_func(snapshot_free);
+        return g_hash_table_ref(world->pilot_run->snapshots);
+    return g_hash_table_new_full(NULL, NULL, NULL, (GDestroyNotify)topology_free);
 }
 
 /* Two nodes have a link if at least one of them has the other as its neighbor. */
@@ -65,16 +54,13 @@ static Topology *pilot_run_simulate(const World *real, PilotRun *pilot_run)
     return overlay;
 }
 
-const Topology *pilot_run_overlay(const World *world, GPtrArray *snapshots, SimTime at)
+const Topology *pilot_run_overlay(const World *world, GHashTable *snapshots, SimTime at)
 {
     if (at > world->end || (world->pilot_run && at >= world->pilot_run->stop))
         return NULL;
 
-    for (guint i = 0; i < snapshots->len; i++)
-        if (((const Snapshot *)snapshots->pdata[i])->at == at)
-            return ((const Snapshot *)snapshots->pdata[i])->overlay;
-
-    Snapshot snapshot = { at, pilot_run_simulate(world, &(PilotRun){ at, snapshots }) };
-    g_ptr_array_add(snapshots, g_memdup2(&snapshot, sizeof snapshot));
-    return snapshot.overlay;
+    gpointer time = GSIZE_TO_POINTER(at);
+    if (!g_hash_table_contains(snapshots, time))
+        g_hash_table_insert(snapshots, time, pilot_run_simulate(world, &(PilotRun){ at, snapshots }));
+    return g_hash_table_lookup(snapshots, time);
 }

@@ -7,12 +7,12 @@
 
 typedef struct PilotRun {
     SimTime stop; /* the pilot run handles the events before this time */
-    GPtrArray *snapshots;
+    GHashTable *snapshots;
 } PilotRun;
 
-/* Returns the list in which a run and its pilot runs keep the recorded overlays.  Free it with g_ptr_array_unref(). */
-GPtrArray *pilot_run_snapshots(const World *world);
+/* Returns the table in which a run and its pilot runs keep the recorded overlays, by their time.  Unref it. */
+GHashTable *pilot_run_snapshots(const World *world);
 
 /* Returns the links between the nodes that are up just before `at`; `snapshots` owns the result.  Returns NULL if this
  * run ends before, or cannot start. */
-const Topology *pilot_run_overlay(const World *world, GPtrArray *snapshots, SimTime at);
+const Topology *pilot_run_overlay(const World *world, GHashTable *snapshots, SimTime at);

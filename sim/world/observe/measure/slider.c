@@ -477,21 +477,19 @@ uint32_t slider_last_unserved(const Slider *slider, uint32_t track)
 
 /* ---- memory ---- */
 
-static void slider_free(gpointer data)
+static void slider_clear(Slider *slider)
 {
-    Slider *slider = data;
     for (uint32_t t = 0; t < slider->track_count; t++) {
         sparse_histogram_clear(&slider->tracks[t].latency);
         curve_clear(&slider->tracks[t].curve);
     }
     sparse_histogram_clear(&slider->latency);
-    g_free(slider);
 }
 
 Slider *slider_new(const World *world, SimTime length, uint32_t tracks, uint32_t curves, CurveWindow *sum)
 {
     g_assert(length >= WINDOW_STEPS && tracks > 0);
-    Slider *slider = g_new(Slider, 1);
+    Slider *slider = world_new(world, Slider, 1);
     *slider = (Slider){ .world = world,
                         .length = length,
                         .track_count = tracks,
@@ -509,5 +507,5 @@ Slider *slider_new(const World *world, SimTime length, uint32_t tracks, uint32_t
                                      .curve = CURVE_EMPTY,
                                      .last_unserved = -1,
                                      .last_served = -1 };
-    return world_own_with(world, slider, slider_free);
+    return world_own_with(world, slider, (GDestroyNotify)slider_clear);
 }

@@ -30,16 +30,12 @@ typedef struct {
     bool is_landmark;
 } LoggedMessage;
 
-/* The messages in flight that have the same sender, receiver and content. */
-typedef struct {
-    uint64_t fingerprint; /* the first member, because g_int64_hash() reads it */
-    GQueue serials;       /* in the order of sending; 0 for a message without a row */
-} EqualMessages;
-
 typedef struct MessageLog {
-    GArray *rows;          /* array of LoggedMessage, by ascending serial */
-    uint64_t serial;       /* of the latest row */
-    GHashTable *in_flight; /* set of EqualMessages */
+    GArray *rows;    /* array of LoggedMessage, by ascending serial */
+    uint64_t serial; /* of the latest row */
+    /* Maps fingerprint_of() to a GQueue with the serials of such messages in flight, oldest first.  A message
+     * without a row has the serial 0. */
+    GHashTable *in_flight;
 
     SimTime failure;          /* time of the first failure; -1: there is none */
     uint64_t *failed, *near;  /* one bit per node: the failure hits it; it has exchanged messages with such a node */
@@ -159,28 +155,26 @@ static uint64_t fingerprint_of(NodeId from, NodeId to, const Message *message)
 void message_log_sent(World *world, const Hop *hop, const Message *message)
 {
     GHashTable *in_flight = world->observers.message_log->in_flight;
-    uint64_t fingerprint = fingerprint_of(hop->from, hop->to, message);
-
-    EqualMessages *equal = g_hash_table_lookup(in_flight, &fingerprint);
+    gpointer fingerprint = GSIZE_TO_POINTER(fingerprint_of(hop->from, hop->to, message));
+    GQueue *equal = g_hash_table_lookup(in_flight, fingerprint);
     if (!equal) {
-        equal = g_new0(EqualMessages, 1);
-        equal->fingerprint = fingerprint;
-        g_hash_table_add(in_flight, equal);
+        equal = g_queue_new();
+        g_hash_table_insert(in_flight, fingerprint, equal);
     }
-    g_queue_push_tail(&equal->serials, GSIZE_TO_POINTER(row_add(world, hop, message)));
+    g_queue_push_tail(equal, GSIZE_TO_POINTER(row_add(world, hop, message)));
 }
 
 /* Of several equal messages, the oldest ends at the receiver, and the newest at the sender. */
 static void flight_end(World *world, uint64_t fingerprint, Fate fate, bool at_receiver)
 {
     MessageLog *log = world->observers.message_log;
-    EqualMessages *equal = g_hash_table_lookup(log->in_flight, &fingerprint);
+    GQueue *equal = g_hash_table_lookup(log->in_flight, GSIZE_TO_POINTER(fingerprint));
     if (!equal)
         return;
 
-    uint64_t serial = GPOINTER_TO_SIZE((at_receiver ? g_queue_pop_head : g_queue_pop_tail)(&equal->serials));
-    if (g_queue_is_empty(&equal->serials))
-        g_hash_table_remove(log->in_flight, &fingerprint);
+    uint64_t serial = GPOINTER_TO_SIZE((at_receiver ? g_queue_pop_head : g_queue_pop_tail)(equal));
+    if (g_queue_is_empty(equal))
+        g_hash_table_remove(log->in_flight, GSIZE_TO_POINTER(fingerprint));
 
     LoggedMessage *row = serial ? bsearch(&serial, log->rows->data, log->rows->len, sizeof *row, compare_u64) : NULL;
     if (row) {
@@ -281,13 +275,6 @@ static void find_first_failure(const World *world, MessageLog *log)
             bit_set(log->failed, change->node);
 }
 
-static void equal_messages_free(gpointer data)
-{
-    EqualMessages *equal = data;
-    g_queue_clear(&equal->serials);
-    g_free(equal);
-}
-
 static void log_prepare(World *world)
 {
     if (!world->recording.sequence || world->models || world->real)
@@ -297,7 +284,7 @@ static void log_prepare(World *world)
     MessageLog *log = world->observers.message_log = world_new(world, MessageLog, 1);
     *log = (MessageLog){
         .rows = world_array_new(world, LoggedMessage),
-        .in_flight = world_own(world, g_hash_table_new_full(g_int64_hash, g_int64_equal, equal_messages_free, NULL)),
+        .in_flight = world_own(world, g_hash_table_new_full(NULL, NULL, NULL, (GDestroyNotify)g_queue_free)),
         .failure = -1,
         .failed = world_new(world, uint64_t, world->words),
         .near = world_new(world, uint64_t, world->words),
