@@ -92,7 +92,13 @@ static double longest_failure(const Scenario *scenario, double end)
     return longest;
 }
 
-static double planned_messages(const Part *producer, double span);
+/* The messages that one process of a producer would send in `span` if it never had to wait. */
+static double planned_messages(const Part *producer, double span)
+{
+    Bursts bursts = { (uint32_t)estimate_value(producer, "burst"), (SimTime)estimate_value(producer, "burst-every") };
+    double paced = bursts_count_within(&bursts, estimate_value(producer, "arrivals"), (SimTime)fmin(span, 0x1p62));
+    return fmin(paced, estimate_value(producer, "count"));
+}
 
 static double lowest_latency(const Scenario *scenario)
 {
@@ -349,14 +355,6 @@ static Destination destination_of(const Context *context, const Part *part, cons
     if (!is_broker || holds(context, part, "wait-for-confirm = yes"))
         to.wait += trip + storing;
     return to;
-}
-
-/* The messages that one process of a producer would send in `span` if it never had to wait. */
-static double planned_messages(const Part *producer, double span)
-{
-    Bursts bursts = { (uint32_t)estimate_value(producer, "burst"), (SimTime)estimate_value(producer, "burst-every") };
-    double paced = bursts_count_within(&bursts, estimate_value(producer, "arrivals"), (SimTime)fmin(span, 0x1p62));
-    return fmin(paced, estimate_value(producer, "count"));
 }
 
 static Work producer_work(const Context *context, const Part *part, const Processes *producers)

@@ -37,7 +37,7 @@ static SimTime paused_since(void *user, NodeId host, SimTime from)
     return pause_overlap(user, host, from, ((const World *)user)->now);
 }
 
-static bool limits_access(const World *world)
+bool limits_access(const World *world)
 {
     for (Stage stage = STAGE_SHAPER; world->access && stage <= STAGE_DOWNLOAD; stage++)
         for (NodeId node = 0; node < world->nodes; node++)

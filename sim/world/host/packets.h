@@ -10,6 +10,8 @@ void packet_dropped(World *world, const Message *message);              /* tells
 void packet_delayed(World *world, const Message *message, SimTime latency);     /* a failure has set its hop's latency */
 bool packet_needs_way_back(const World *world, const Message *message); /* it is a segment of a connection */
 
+bool limits_access(const World *world); /* true if the token bucket, uplink or downlink of some node has a limit */
+
 /* Creates Models.carrier if [protocol] has the key `over`.  Call this after packets_open(). */
 bool protocol_has_carrier(const Scenario *scenario);    /* true if [protocol] over names a communication model */
 void protocol_carrier_prepare(World *world);

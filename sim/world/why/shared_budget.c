@@ -5,6 +5,7 @@
  * flight, but gives up after many events without a delivery. */
 #include <math.h>
 
+#include "core/intern.h"
 #include "world/features/budget.h"
 #include "world/why/why.h"
 
@@ -33,8 +34,7 @@ void why_budget_skip(WhyBudget *budget, const char *name)
         return;
 
     budget->skipped++;
-    if (!g_ptr_array_find(budget->keys, g_intern_string(name), NULL))
-        g_ptr_array_add(budget->keys, (gpointer)g_intern_string(name));
+    intern_add_once(budget->keys, name);
 }
 
 char *why_budget_note(const WhyBudget *budget)

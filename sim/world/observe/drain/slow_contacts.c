@@ -264,16 +264,10 @@ Awaited slow_contacts_find(World *world, const Outstanding *left, AwaitedTest *i
         return (Awaited){ 0 };
 
     const LastingFailures *lasting = lasting_failures_find(world);
-    Search search = { .world = world, .rules = rules, .failures = lasting };
-
-    if (rules->parent) {
-        g_autofree TreePlace *tree = contact_tree(world, rules, lasting);
-        search.tree = tree;
-        return search_all(search, left, is_enough);
-    }
-
-    g_autoptr(Graph) views = world->live ? views_as_graph(world) : NULL;
-    search.graph = views ? views : world->graph;
+    g_autofree TreePlace *tree = rules->parent ? contact_tree(world, rules, lasting) : NULL;
+    g_autoptr(Graph) views = !tree && world->live ? views_as_graph(world) : NULL;
+    const Graph *links = views ? views : world->graph;
+    Search search = { .world = world, .rules = rules, .failures = lasting, .graph = tree ? NULL : links, .tree = tree };
     return search_all(search, left, is_enough);
 }
 
