@@ -7,6 +7,7 @@
 
 #include "cli/print.h"
 #include "cli/words.h"
+#include "core/error_pass.h"
 #include "core/plain.h"
 #include "core/suggest.h"
 #include "experiment/workers/out_of_memory.h"
@@ -66,8 +67,7 @@ static bool parse_options(const Command *command, char ***arguments, gboolean *h
     g_option_context_add_main_entries(context, command->options, NULL);
     if (g_option_context_parse_strv(context, arguments, error)) return true;
     explain_option(command, error);
-    g_prefix_error(error, "%s: ", command->name);
-    return false;
+    return error_prefix(error, "%s: ", command->name);
 }
 
 static int run(const Command *command, char **argv)

@@ -2,6 +2,7 @@
 #include "graph/format/nodes.h"
 
 #include "core/each.h"
+#include "core/error_pass.h"
 #include "graph/format/draft.h"
 
 /* Appends the columns whose titles are new. */
@@ -91,9 +92,7 @@ NodeTable *node_table_load(const char *source, GError **error)
 
     GError *reason = NULL;
     NodeTable *table = read_graph_nodes(&parsed, &reason);
-    if (reason) {
-        g_propagate_error(error, reason);
+    if (error_pass_on(&reason, error))
         return NULL;
-    }
     return table ? table : node_table_read(source, error);
 }

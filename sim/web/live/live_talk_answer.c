@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Writes the runs of communication models as JSON; live_run.js describes it. */
+#include "core/error_pass.h"
 #include "figure/plot_setting.h"
 #include "report/stored/settings.h"
 #include "report/setup/setup.h"
@@ -111,5 +112,5 @@ char *live_answer_talk(const LiveWorld *world, const Plan *plan, const char *res
     json_add(json, "}");
 
     g_autofree char *text = json_end(json);
-    return page_pass_on_error(samples, error) ? NULL : g_steal_pointer(&text);
+    return error_pass_on(&samples->error, error) ? NULL : g_steal_pointer(&text);
 }

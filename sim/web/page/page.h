@@ -30,6 +30,3 @@ char *page_live(void);
 /* Adds the member "charts" to the current JSON object: the sequence charts of all variants and sweep points.  Returns
  * false if there is none. */
 bool page_charts(JsonBuilder *json, Samples *samples);
-
-/* If a query of the results has failed, moves its error to *error and returns true. */
-bool page_pass_on_error(Samples *samples, GError **error);
