@@ -86,16 +86,6 @@ static Ini *own_keys(const Contender *contender, const Ini *setting)
     return keys;
 }
 
-/* Turns the keys of a family into the lines that are printed, and builds the scenario from exactly these. */
-static void complete_keys(const Contender *contender, Setup *setup)
-{
-    if (!drop_idle_keys(setup->keys, setup->edited))
-        return;
-
-    edited_free(setup->edited);
-    setup->edited = edited_with(contender, setup->keys, NULL);
-}
-
 static Setup *setup_new(const Contender *contender, const Picks *picks)
 {
     Setup *setup = g_new0(Setup, 1);
@@ -106,10 +96,13 @@ static Setup *setup_new(const Contender *contender, const Picks *picks)
 
     setup->keys = contender->family ? values_keys(contender, picks, &setup->packets) : NULL;
     setup->edited = edited_with(contender, setup->keys, NULL);
-    if (!contender->family)
+    if (!contender->family) {
         setup->keys = own_keys(contender, setup->edited->setting);
-    else if (setup->edited->scenario)
-        complete_keys(contender, setup);
+    } else if (setup->edited->scenario && drop_idle_keys(setup->keys, setup->edited)) {
+        /* The scenario must come from exactly the lines that are printed. */
+        edited_free(setup->edited);
+        setup->edited = edited_with(contender, setup->keys, NULL);
+    }
 
     GString *text = g_string_new("");
     sections_write_keys(text, setup->keys, NULL);
