@@ -67,5 +67,5 @@ void layers_set_origins(Layers *layers, const char *text)
     g_autofree char *valid = g_utf8_make_valid(text ? text : "", -1);
     g_auto(GStrv) lines = g_strsplit(valid, "\n", -1);
     if (g_strv_length(lines) == 2 * g_strv_length(layers->variants))
-        layers->origins = g_steal_pointer(&lines);
+        layers->origins = owner_take(layers->owner, g_steal_pointer(&lines));
 }
