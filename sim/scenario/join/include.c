@@ -6,6 +6,7 @@
 
 #include "core/error.h"
 #include "core/file.h"
+#include "core/owner.h"
 #include "core/path.h"
 #include "core/spelling.h"
 #include "scenario/inputs.h"
@@ -31,6 +32,7 @@ typedef struct {
 } SourceLine;
 
 typedef struct {
+    Owner *owner;     /* of the files and the other members */
     GPtrArray *files; /* of SourceFile; the scenario is the first */
     GHashTable *by_real_path;
     GArray *lines; /* of SourceLine.  In `merged`, the line of a section or entry is an index in this array */
@@ -40,45 +42,25 @@ typedef struct {
     GHashTable *by_line; /* the SourceFile of each written line, by its number */
 } Inclusion;
 
-static void source_file_free(gpointer data)
-{
-    SourceFile *file = data;
-    g_free(file->path);
-    g_free(file->directory);
-    g_strfreev(file->lines);
-    ini_free(file->ini);
-    faults_free(file->errors);
-    g_free(file);
-}
-
-static void inclusion_clear(Inclusion *inclusion)
-{
-    g_hash_table_unref(inclusion->by_line);
-    line_map_unref(inclusion->map);
-    g_ptr_array_unref(inclusion->text);
-    ini_free(inclusion->merged);
-    g_array_unref(inclusion->lines);
-    g_hash_table_unref(inclusion->by_real_path);
-    g_ptr_array_unref(inclusion->files);
-}
-G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(Inclusion, inclusion_clear)
-
 /* ---- reading ---- */
 
 static SourceFile *file_parse(Inclusion *inclusion, const char *path, const char *bytes, gsize length)
 {
     g_autofree char *absolute = path_absolute(path, NULL);
-    SourceFile *file = g_new(SourceFile, 1);
-    *file =
-        (SourceFile){ .path = g_strdup(path), .directory = g_path_get_dirname(absolute), .errors = faults_new(path) };
+    Owner *owner = inclusion->owner;
+    SourceFile *file = owner_alloc(owner, SourceFile, 1);
+    file->path = owner_take(owner, g_strdup(path));
+    file->directory = owner_take(owner, g_path_get_dirname(absolute));
+    file->errors = owner_take_with(owner, faults_new(path), (GDestroyNotify)faults_free);
     g_ptr_array_add(inclusion->files, file);
     char *real = realpath(path, NULL);
     if (real)
         g_hash_table_insert(inclusion->by_real_path, real, file);
 
     g_autofree char *text = ini_text(bytes, length, file->errors);
-    file->lines = ini_lines(text ? text : "");
-    file->ini = text ? ini_parse(text, strlen(text), file->errors) : ini_new();
+    file->lines = owner_take(owner, ini_lines(text ? text : ""));
+    file->ini = owner_take_with(owner, text ? ini_parse(text, strlen(text), file->errors) : ini_new(),
+                                (GDestroyNotify)ini_free);
     return file;
 }
 
@@ -235,13 +217,15 @@ bool include_read(const char *path, const char *variable, char **bytes, gsize *l
     if (!file_read(from && *from ? from : path, bytes, length, error))
         return false;
 
-    g_auto(Inclusion) inclusion = { g_ptr_array_new_with_free_func(source_file_free),
-                                    g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL),
-                                    g_array_new(FALSE, FALSE, sizeof(SourceLine)),
-                                    ini_new(),
-                                    g_ptr_array_new_with_free_func(g_free),
-                                    line_map_new(),
-                                    g_hash_table_new(NULL, NULL) };
+    g_autoptr(Owner) owner = owner_new();
+    Inclusion inclusion = { owner,
+                            owner_pointers(owner),
+                            owner_take(owner, g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL)),
+                            owner_array(owner, SourceLine),
+                            owner_take_with(owner, ini_new(), (GDestroyNotify)ini_free),
+                            owner_pointers_with(owner, g_free),
+                            owner_take_with(owner, line_map_new(), (GDestroyNotify)line_map_unref),
+                            owner_take(owner, g_hash_table_new(NULL, NULL)) };
     SourceFile *scenario = file_parse(&inclusion, path, *bytes, *length);
     if (!include_of(scenario))
         return true;

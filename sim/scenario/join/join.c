@@ -14,10 +14,10 @@
 /* ---- reading ---- */
 
 /* Checks the titles, keys and kinds.  The values are checked in the joined text. */
-static bool file_parse(JoinFile *file, guint number, const char *const *overrides, GError **error)
+static bool file_parse(Owner *owner, JoinFile *file, guint number, const char *const *overrides, GError **error)
 {
     g_autofree char *absolute = path_absolute(file->path, NULL);
-    file->directory = g_path_get_dirname(absolute);
+    file->directory = owner_take(owner, g_path_get_dirname(absolute));
 
     g_autofree char *bytes = NULL;
     gsize length;
@@ -26,16 +26,16 @@ static bool file_parse(JoinFile *file, guint number, const char *const *override
     if (!include_read(file->path, variable, &bytes, &length, &map, error))
         return false;
 
-    file->errors = faults_new_mapped(file->path, map);
-    file->notes = faults_new_mapped(file->path, map);
+    file->errors = owner_take_with(owner, faults_new_mapped(file->path, map), (GDestroyNotify)faults_free);
+    file->notes = owner_take_with(owner, faults_new_mapped(file->path, map), (GDestroyNotify)faults_free);
     g_autofree char *text = ini_text(bytes, length, file->errors);
     Ini *ini = text ? ini_parse(text, strlen(text), file->errors) : NULL;
     if (!ini)
         return error_set(error, SIM_ERROR_SCENARIO, "%s", faults_at(file->errors, 0)->text);
 
     correct_file(ini, file->errors);
-    file->lines = ini_lines(text);
-    file->layers = layers_read(ini, overrides, file->errors);
+    file->lines = owner_take(owner, ini_lines(text));
+    file->layers = owner_take_with(owner, layers_read(ini, overrides, file->errors), (GDestroyNotify)layers_free);
     file->has_variants = ini_section(ini, section_kind("variant"), file->layers->variants[0]) != NULL;
 
     g_autofree char *guess = faults_count(file->errors) ? model_guess_error(file->layers, file->path, map) : NULL;
@@ -76,13 +76,15 @@ static void refuse_equal_name(const JoinVariant *variant, const JoinVariant *ear
                    "%s also gives a variant '%s'; rename one of the files", place, variant->name);
 }
 
-static JoinVariant variant_new(const JoinFile *file, uint32_t index)
+static JoinVariant variant_new(Owner *owner, const JoinFile *file, uint32_t index)
 {
     const char *name = file->layers->variants[index];
+    char *full_name = file->has_variants ? g_strconcat(file->name, "-", name, NULL) : g_strdup(file->name);
+    Ini *setting = layers_merge_written(file->layers, index, file->notes);
     return (JoinVariant){ .file = file,
                           .own = ini_section(file->layers->file, section_kind("variant"), name),
-                          .name = file->has_variants ? g_strconcat(file->name, "-", name, NULL) : g_strdup(file->name),
-                          .setting = layers_merge_written(file->layers, index, file->notes) };
+                          .name = owner_take(owner, full_name),
+                          .setting = owner_take_with(owner, setting, (GDestroyNotify)ini_free) };
 }
 
 static void make_variants(Join *join)
@@ -91,13 +93,13 @@ static void make_variants(Join *join)
         join->files[i].first_variant = join->variant_count;
         join->variant_count += g_strv_length(join->files[i].layers->variants);
     }
-    join->variants = g_new0(JoinVariant, join->variant_count);
+    join->variants = owner_alloc(join->owner, JoinVariant, join->variant_count);
 
     g_autoptr(GHashTable) by_name = g_hash_table_new(g_str_hash, g_str_equal);
     for (const JoinFile *file = join->files; file < join->files + join->file_count; file++) {
         for (uint32_t v = 0; file->layers->variants[v]; v++) {
             JoinVariant *variant = &join->variants[file->first_variant + v];
-            *variant = variant_new(file, v);
+            *variant = variant_new(join->owner, file, v);
             line_map_add_variant(join->map, file->path);
 
             const JoinVariant *earlier = g_hash_table_lookup(by_name, variant->name);
@@ -172,42 +174,20 @@ static char *origins_of(const Join *join)
     return g_string_free(lines, FALSE);
 }
 
-static void join_clear(Join *join)
-{
-    ini_free(join->shared);
-    for (guint v = 0; v < join->variant_count; v++) {
-        g_free(join->variants[v].name);
-        ini_free(join->variants[v].setting);
-    }
-    g_free(join->variants);
-
-    for (JoinFile *file = join->files; file < join->files + join->file_count; file++) {
-        g_clear_pointer(&file->layers, layers_free);
-        faults_free(file->errors);
-        faults_free(file->notes);
-        g_strfreev(file->lines);
-        g_free(file->directory);
-    }
-    g_free(join->files);
-
-    g_free(join->section);
-    g_string_free(join->text, TRUE);
-    line_map_unref(join->map);
-}
-G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(Join, join_clear)
-
 bool join_files(Joined *joined, char *const *paths, const char *const *overrides, GError **error)
 {
     g_auto(GStrv) names = join_names(paths);
     guint count = g_strv_length(names);
-    g_auto(Join) join = { .files = g_new0(JoinFile, count),
-                          .file_count = count,
-                          .shared = ini_new(),
-                          .text = g_string_new(""),
-                          .map = line_map_new() };
+    g_autoptr(Owner) owner = owner_new();
+    Join join = { .owner = owner,
+                  .files = owner_alloc(owner, JoinFile, count),
+                  .file_count = count,
+                  .shared = owner_take_with(owner, ini_new(), (GDestroyNotify)ini_free),
+                  .text = owner_string(owner, ""),
+                  .map = owner_take_with(owner, line_map_new(), (GDestroyNotify)line_map_unref) };
     for (guint i = 0; i < count; i++) {
         join.files[i] = (JoinFile){ .path = paths[i], .name = names[i] };
-        if (!file_parse(&join.files[i], i, overrides, error))
+        if (!file_parse(owner, &join.files[i], i, overrides, error))
             return false;
     }
     if (!has_no_errors(&join, error))

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #pragma once
+#include "core/owner.h"
 #include "scenario/join/join.h"
 #include "scenario/layers.h"
 
@@ -36,6 +37,7 @@ typedef struct {
     char *section; /* the title of its last section */
     LineMap *map;
     uint32_t replications; /* for Joined */
+    Owner *owner;          /* of the files, the variants and the other members */
 } Join;
 
 /* True for a key that decides which other keys its section has. */

@@ -16,8 +16,7 @@ void join_write_title(Join *join, const char *title, const char *comment)
     g_autofree char *lines = g_strdup_printf("%s%s[%s]", join->line ? "\n" : "", comment, title);
     join_write_line(join, lines);
 
-    g_free(join->section);
-    join->section = g_strdup(title);
+    join->section = owner_take(join->owner, g_strdup(title));
 }
 
 void join_write_key(Join *join, const char *key, const char *value)
