@@ -49,14 +49,6 @@ typedef struct {
     size_t longest_prefix;
 } ValueIndex;
 
-static void value_index_clear(ValueIndex *index)
-{
-    g_hash_table_unref(index->texts);
-    g_hash_table_unref(index->prefixes);
-}
-
-G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(ValueIndex, value_index_clear)
-
 /* Returns the flag that says whether some node has the value.  Adds the value if it is new. */
 static bool *value_index_find_or_add(ValueIndex *index, const char *value)
 {
@@ -115,8 +107,9 @@ static bool value_index_match_all(ValueIndex *index, char *cell)
 /* Marks the nodes that have one of the values.  Returns the last value that no node has, or NULL. */
 static const char *mark_nodes(const NodeRows *rows, guint column, char **values, bool *marked)
 {
-    g_auto(ValueIndex) index = { g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free),
-                                 g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free), 0 };
+    g_autoptr(GHashTable) texts = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free);
+    g_autoptr(GHashTable) prefixes = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free);
+    ValueIndex index = { texts, prefixes, 0 };
     for (char **value = values; *value; value++)
         (void)value_index_find_or_add(&index, *value);
 
