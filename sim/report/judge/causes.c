@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "core/intern.h"
+#include "core/owner.h"
 #include "report/judge/cell.h"
 #include "report/judge/causes.h"
 
@@ -70,19 +71,11 @@ static void cause_free(gpointer data)
     g_free(cause);
 }
 
-static Causes causes_new(guint variants)
+static Causes causes_new(Owner *owner, guint variants)
 {
-    return (Causes){ variants, g_ptr_array_new_with_free_func(cause_free),
-                     g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL) };
+    return (Causes){ variants, owner_pointers_with(owner, cause_free),
+                     owner_take(owner, g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL)) };
 }
-
-static void causes_clear(Causes *causes)
-{
-    g_ptr_array_unref(causes->list);
-    g_hash_table_unref(causes->by_key);
-}
-
-G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(Causes, causes_clear)
 
 static Cause *find_or_add(Causes *causes, CauseKind kind, const Remark *remark)
 {
@@ -175,7 +168,8 @@ static void add_notice(GPtrArray *notices, const Cause *cause, const char *scope
 
 void causes_of_run(const RunResult *result, const char *except, GPtrArray *notices)
 {
-    g_auto(Causes) causes = causes_new(1);
+    g_autoptr(Owner) owner = owner_new();
+    Causes causes = causes_new(owner, 1);
     bool overloaded = overload_of_result(result);
     FOR_ITEMS (const RemarkRow, row, result->remarks)
         if (g_strcmp0(row->topic, except) != 0)
@@ -444,7 +438,8 @@ static void add_stored_notice(GPtrArray *notices, const Samples *samples, const 
 
 void causes_of_results(const Samples *samples, const char *except, GPtrArray *notices)
 {
-    g_auto(Causes) causes = causes_new(samples->variants->len);
+    g_autoptr(Owner) owner = owner_new();
+    Causes causes = causes_new(owner, samples->variants->len);
     read_remarks(samples, except, &causes);
     g_ptr_array_sort(causes.list, by_importance);
 

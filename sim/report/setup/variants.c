@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "core/intern.h"
+#include "core/owner.h"
 #include "report/answer/answer.h"
 #include "report/setup/sentences.h"
 #include "report/setup/setup_sections.h"
@@ -90,9 +91,10 @@ static void check_claims(PhraseUsage *usage, GHashTable *values, const Ini *sett
     }
 }
 
-static PhraseUsage phrase_usage_new(const Samples *samples)
+static PhraseUsage phrase_usage_new(Owner *owner, const Samples *samples)
 {
-    PhraseUsage usage = { string_table_new(), string_table_new(), g_hash_table_new(g_str_hash, g_str_equal) };
+    PhraseUsage usage = { owner_take(owner, string_table_new()), owner_take(owner, string_table_new()),
+                          owner_take(owner, g_hash_table_new(g_str_hash, g_str_equal)) };
     g_autoptr(GHashTable) values = string_table_new();
     g_autoptr(GHashTable) seen = g_hash_table_new(g_str_hash, g_str_equal); /* key of a contrast → its latest text */
     for (guint v = 0; v < samples->variants->len; v++) {
@@ -109,15 +111,6 @@ static PhraseUsage phrase_usage_new(const Samples *samples)
     }
     return usage;
 }
-
-static void phrase_usage_clear(PhraseUsage *usage)
-{
-    g_hash_table_unref(usage->ambiguous);
-    g_hash_table_unref(usage->counts);
-    g_hash_table_unref(usage->contrasts);
-}
-
-G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(PhraseUsage, phrase_usage_clear)
 
 /* ---- the items of one variant ---- */
 
@@ -478,7 +471,8 @@ VariantLines variant_lines_new(const Description *setup)
     FOR_ITEMS (const SettingDifference, difference, differing)
         g_hash_table_add(slots, (gpointer)slot_of(difference->section->title, difference->key));
 
-    g_auto(PhraseUsage) usage = phrase_usage_new(setup->samples);
+    g_autoptr(Owner) owner = owner_new();
+    PhraseUsage usage = phrase_usage_new(owner, setup->samples);
     g_auto(SectionEntries) sections = section_entries_new(setup);
     g_autoptr(GPtrArray) own_failures = failures_of_variants(setup);
     g_autoptr(GHashTable) counts = string_table_new();
