@@ -27,22 +27,16 @@ typedef struct {
     GPtrArray *keys;     /* in which they differ although the sentence is the same, in quotation marks (char *) */
 } CaptionFailure;
 
-static void failure_clear(gpointer data)
-{
-    CaptionFailure *failure = data;
-    g_ptr_array_unref(failure->variants);
-    g_ptr_array_unref(failure->keys);
-}
-
 /* The name of a failure does not matter, but a variant can have two equal ones. */
-static CaptionFailure *find_or_add(GArray *distinct, FailureOfVariant own, const char *label, const char *sentence)
+static CaptionFailure *find_or_add(Owner *owner, GArray *distinct, FailureOfVariant own, const char *label,
+                                   const char *sentence)
 {
     FOR_ITEMS (CaptionFailure, failure, distinct)
         if (g_str_equal(failure->sentence, sentence) && !g_ptr_array_find(failure->variants, label, NULL))
             return failure;
 
-    CaptionFailure failure = { g_intern_string(sentence), own, g_ptr_array_new(),
-                               g_ptr_array_new_with_free_func(g_free) };
+    CaptionFailure failure = { g_intern_string(sentence), own, owner_pointers(owner),
+                               owner_take(owner, g_ptr_array_new_with_free_func(g_free)) };
     g_array_append_val(distinct, failure);
     return &g_array_index(distinct, CaptionFailure, distinct->len - 1);
 }
@@ -75,7 +69,7 @@ static void add_differing_keys(GPtrArray *keys, const Description *setup, guint 
 static void include(GArray *distinct, const Description *setup, FailureOfVariant own, const char *sentence)
 {
     const char *label = samples_label(setup->samples, description_row(setup, own.place)->variant);
-    CaptionFailure *failure = find_or_add(distinct, own, label, sentence);
+    CaptionFailure *failure = find_or_add(setup->owner, distinct, own, label, sentence);
     for (guint start = 0; failure->variants->len && start < setup->rows->len; start += setup->variants)
         add_differing_keys(failure->keys, setup, start, failure->first, own);
 
@@ -86,7 +80,6 @@ static void include(GArray *distinct, const Description *setup, FailureOfVariant
 static GArray *failures_of(const Description *setup)
 {
     GArray *distinct = g_array_new(FALSE, FALSE, sizeof(CaptionFailure));
-    g_array_set_clear_func(distinct, failure_clear);
 
     for (guint place = 0; place < setup->variants; place++) {
         g_auto(Description) own = description_of_variant(setup, place);

@@ -5,14 +5,6 @@
 
 enum { MAX_VALUE_LENGTH = 60 }; /* of a longer value, only the part that differs is shown */
 
-static void sentence_free(gpointer data)
-{
-    Sentence *sentence = data;
-    g_free(sentence->text);
-    g_ptr_array_unref(sentence->keys);
-    g_free(sentence);
-}
-
 /* Appends a clause if it is about some of `keys`, and moves those that it tells to `taken`. */
 static void add_clause(Description *own, const Section *section, const Clause *clause, GPtrArray *keys,
                        GPtrArray *taken)
@@ -55,8 +47,9 @@ static void add_sentence(GPtrArray *sentences, Description *own, const Section *
     if (!taken->len)
         return;
 
-    Sentence *sentence = g_new(Sentence, 1);
-    *sentence = (Sentence){ sentence_text(subject, own->text->str), g_steal_pointer(&taken) };
+    Sentence *sentence = owner_alloc(own->owner, Sentence, 1);
+    sentence->text = owner_take(own->owner, sentence_text(subject, own->text->str));
+    sentence->keys = owner_take(own->owner, g_steal_pointer(&taken));
     g_ptr_array_add(sentences, sentence);
 }
 
@@ -83,7 +76,7 @@ GPtrArray *sentences_take_keys(Description *own, const Section *section, GPtrArr
         if (description_has_told(own, section->title, keys->pdata[i]))
             g_ptr_array_remove_index(keys, i);
 
-    GPtrArray *sentences = g_ptr_array_new_with_free_func(sentence_free);
+    GPtrArray *sentences = g_ptr_array_new();
     for (size_t i = 0; i < G_N_ELEMENTS(wordings); i++)
         if (g_str_equal(wordings[i]->type, section->kind))
             add_wording(sentences, own, section, wordings[i], keys);

@@ -29,5 +29,5 @@ typedef struct {
 } Sentence;
 
 /* Returns the sentences (Sentence *) for some `keys` (const char *) of a section of the variant that `own` describes.
- * Removes the keys that these or earlier sentences tell.  Free the array. */
+ * Removes the keys that these or earlier sentences tell.  Free the array; the sentences belong to `own`. */
 GPtrArray *sentences_take_keys(Description *own, const Section *section, GPtrArray *keys);

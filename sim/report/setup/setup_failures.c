@@ -410,10 +410,9 @@ static void add_form(const Description *setup, const Section *section, guint fir
         if (form_in_row(setup, i, section) == form_in_row(setup, first, section))
             g_array_append_vals(rows, description_row(setup, i), 1);
 
-    g_autoptr(GHashTable) told = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
     Description own = *setup;
     own.rows = rows;
-    own.told = told;
+    own.told = description_table_new(setup);
 
     const Section *keys = settings_section(description_settings(setup, first), section->title);
     description_tell(&own, keys->title, "kind");

@@ -16,11 +16,18 @@ static gint by_position(gconstpointer a, gconstpointer b)
     return (gint)(*(const Section *const *)a)->position - (gint)(*(const Section *const *)b)->position;
 }
 
+GHashTable *description_table_new(const Description *setup)
+{
+    return owner_take(setup->owner, g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL));
+}
+
 /* Takes `rows`, of which each sweep point has `variants`.  Selects their sections from `shared`, in its order. */
 static Description description_of_rows(const Samples *samples, GArray *rows, guint variants, const Ini *shared)
 {
-    Description setup = { .samples = samples, .rows = rows, .sections = g_ptr_array_new(), .text = g_string_new("") };
-    setup.told = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
+    Description setup = { .samples = samples, .text = g_string_new(""), .owner = owner_new() };
+    setup.rows = owner_take(setup.owner, rows);
+    setup.sections = owner_pointers(setup.owner);
+    setup.told = description_table_new(&setup);
     setup.variants = rows->len ? variants : 0;
 
     g_autoptr(GHashTable) selected = g_hash_table_new(NULL, NULL);
@@ -98,9 +105,7 @@ Description description_of_variant(const Description *setup, guint place)
 
 void description_clear(Description *setup)
 {
-    g_array_unref(setup->rows);
-    g_ptr_array_unref(setup->sections);
-    g_hash_table_unref(setup->told);
+    owner_free(setup->owner);
     g_string_free(setup->text, TRUE);
 }
 

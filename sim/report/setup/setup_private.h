@@ -3,6 +3,7 @@
 #pragma once
 #include <math.h>
 
+#include "core/owner.h"
 #include "report/stored/settings.h"
 #include "report/format/range.h"
 #include "report/setup/setup.h"
@@ -28,6 +29,7 @@ typedef struct {
     bool is_singular; /* the latest nodes in the text are a single one */
     bool is_brief;    /* for the terminal; see brief.c */
     bool is_terse;    /* even briefer, for a caption */
+    Owner *owner;     /* of its arrays and sets, and of the lines, entries and sentences that are made from it */
 } Description;
 
 /* The values of a key in the rows that have its section. */
@@ -72,6 +74,9 @@ Description description_of_case(const Description *setup, GArray *rows);
 
 void description_clear(Description *setup);
 G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(Description, description_clear)
+
+/* Returns a table that frees its keys, which are texts.  It belongs to `setup`. */
+GHashTable *description_table_new(const Description *setup);
 
 static inline const RowId *description_row(const Description *setup, guint i)
 {
@@ -210,10 +215,8 @@ typedef struct {
     GPtrArray *own;            /* the line (char *) of each variant; empty if there is only one */
 } VariantLines;
 
-/* `setup` must describe all variants. */
+/* `setup` must describe all variants, and owns the lines. */
 VariantLines variant_lines_new(const Description *setup);
-void variant_lines_clear(VariantLines *lines);
-G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(VariantLines, variant_lines_clear)
 
 /* True if a phrase is from KEY_CONTRASTS, and describes a key that the variant has written. */
 bool contrast_is_written(const Ini *settings, const Phrase *phrase);

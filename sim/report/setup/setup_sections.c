@@ -230,22 +230,15 @@ static void add_role(SectionEntries *entries, const Description *setup, Messagin
 
 SectionEntries section_entries_new(const Description *setup)
 {
-    SectionEntries entries = { .own = g_ptr_array_new_with_free_func((GDestroyNotify)g_ptr_array_unref) };
+    SectionEntries entries = { .own = owner_pointers(setup->owner) };
     for (guint v = 0; v < setup->variants; v++)
-        g_ptr_array_add(entries.own, texts_new());
+        g_ptr_array_add(entries.own, owner_take(setup->owner, texts_new()));
 
     for (MessagingRole role = 0; role < ROLE_COUNT; role++) {
-        entries.shared[role] = texts_new();
+        entries.shared[role] = owner_take(setup->owner, texts_new());
         add_role(&entries, setup, role);
     }
     return entries;
-}
-
-void section_entries_clear(SectionEntries *entries)
-{
-    g_ptr_array_unref(entries->own);
-    for (MessagingRole role = 0; role < ROLE_COUNT; role++)
-        g_ptr_array_unref(entries->shared[role]);
 }
 
 const char *role_label(MessagingRole role)

@@ -9,10 +9,8 @@ typedef struct {
     GPtrArray *own;                /* for each variant, an array with its other entries */
 } SectionEntries;
 
-/* `setup` must describe all variants. */
+/* `setup` must describe all variants, and owns the entries. */
 SectionEntries section_entries_new(const Description *setup);
-void section_entries_clear(SectionEntries *entries);
-G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(SectionEntries, section_entries_clear)
 
 /* Returns the label of a field, such as "Receivers". */
 const char *role_label(MessagingRole role);

@@ -65,11 +65,6 @@ static void count_one(GHashTable *counts, char *key)
     g_hash_table_insert(counts, key, GUINT_TO_POINTER(count + 1));
 }
 
-static GHashTable *string_table_new(void)
-{
-    return g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
-}
-
 /* Identifies the claim that a phrase tells the value of a key.  Free it. */
 static char *claim_of(const Phrase *phrase, const char *key)
 {
@@ -91,11 +86,11 @@ static void check_claims(PhraseUsage *usage, GHashTable *values, const Ini *sett
     }
 }
 
-static PhraseUsage phrase_usage_new(Owner *owner, const Samples *samples)
+static PhraseUsage phrase_usage_new(const Description *setup)
 {
-    PhraseUsage usage = { owner_take(owner, string_table_new()), owner_take(owner, string_table_new()),
-                          owner_take(owner, g_hash_table_new(g_str_hash, g_str_equal)) };
-    g_autoptr(GHashTable) values = string_table_new();
+    const Samples *samples = setup->samples;
+    PhraseUsage usage = { description_table_new(setup), description_table_new(setup), description_table_new(setup) };
+    GHashTable *values = description_table_new(setup);
     g_autoptr(GHashTable) seen = g_hash_table_new(g_str_hash, g_str_equal); /* key of a contrast → its latest text */
     for (guint v = 0; v < samples->variants->len; v++) {
         const Phrase *phrase;
@@ -105,7 +100,7 @@ static PhraseUsage phrase_usage_new(Owner *owner, const Samples *samples)
 
             const char *other = g_hash_table_lookup(seen, phrase->contrast);
             if (other && strcmp(other, phrase->text) != 0)
-                g_hash_table_add(usage.contrasts, (gpointer)phrase->contrast);
+                g_hash_table_add(usage.contrasts, g_strdup(phrase->contrast));
             g_hash_table_insert(seen, (gpointer)phrase->contrast, (gpointer)phrase->text);
         }
     }
@@ -299,7 +294,7 @@ static bool has_only_hosts(const Samples *samples)
 
 static GArray *items_of(const Description *setup, const PhraseUsage *usage, GHashTable *differing, guint variant)
 {
-    g_autoptr(GHashTable) told = string_table_new();
+    GHashTable *told = description_table_new(setup);
     const Ini *settings = settings_of_variant(setup->samples, variant);
     Line line = { setup, usage, differing, variant, settings, g_array_new(FALSE, FALSE, sizeof(Item)), told };
     g_array_set_clear_func(line.items, item_clear);
@@ -330,13 +325,6 @@ static void add_entries(GArray *items, const GPtrArray *entries)
 }
 
 /* ---- all variants ---- */
-
-void variant_lines_clear(VariantLines *lines)
-{
-    for (SetupTopic topic = 0; topic < TOPIC_COUNT; topic++)
-        g_free(lines->shared[topic]);
-    g_ptr_array_unref(lines->own);
-}
 
 static bool is_shared(const Description *setup, const Item *item, GHashTable *counts)
 {
@@ -471,11 +459,10 @@ VariantLines variant_lines_new(const Description *setup)
     FOR_ITEMS (const SettingDifference, difference, differing)
         g_hash_table_add(slots, (gpointer)slot_of(difference->section->title, difference->key));
 
-    g_autoptr(Owner) owner = owner_new();
-    PhraseUsage usage = phrase_usage_new(owner, setup->samples);
-    g_auto(SectionEntries) sections = section_entries_new(setup);
+    PhraseUsage usage = phrase_usage_new(setup);
+    SectionEntries sections = section_entries_new(setup);
     g_autoptr(GPtrArray) own_failures = failures_of_variants(setup);
-    g_autoptr(GHashTable) counts = string_table_new();
+    GHashTable *counts = description_table_new(setup);
     g_autoptr(GPtrArray) all = g_ptr_array_new_with_free_func((GDestroyNotify)g_array_unref);
     for (guint v = 0; v < setup->variants; v++) {
         GArray *items = items_of(setup, &usage, slots, v);
@@ -487,9 +474,10 @@ VariantLines variant_lines_new(const Description *setup)
             count_one(counts, g_strdup(g_array_index(items, Item, i).identity));
     }
 
-    VariantLines lines = { .own = g_ptr_array_new_with_free_func(g_free) };
+    VariantLines lines = { .own = owner_take(setup->owner, g_ptr_array_new_with_free_func(g_free)) };
     for (SetupTopic topic = 0; topic < TOPIC_COUNT; topic++)
-        lines.shared[topic] = join_shared(setup, all->len ? all->pdata[0] : NULL, counts, topic);
+        lines.shared[topic] =
+            owner_take(setup->owner, join_shared(setup, all->len ? all->pdata[0] : NULL, counts, topic));
 
     tell_apart(setup, all, counts);
     bool has_lines = all->len > 1 && (differing->len || !setup->is_terse);
