@@ -5,8 +5,7 @@
 
 typedef struct {
     const char *label; /* such as "Network"; several fields in a row can have the same */
-    int variant;       /* the variant that it describes, or -1 */
-    const char *name;  /* the label of the case that it describes, or NULL */
+    const char *name;  /* the label of the case or variant that it describes, or NULL */
     char *text;
 } SetupField;
 

@@ -16,29 +16,24 @@
 #include "report/traffic.h"
 #include "scenario/ini.h"
 
-static void add_fields(Document *document, const Samples *samples, const GPtrArray *fields)
+static void add_fields(Document *document, const GPtrArray *fields)
 {
     FOR_POINTERS (const SetupField, field, fields) {
-        if (field->name) {
+        if (field->name)
             document_named_field(document, field->label, field->name, field->text);
-        } else if (field->variant < 0) {
+        else
             document_field(document, field->label, "%s", field->text);
-        } else {
-            guint variant = (guint)field->variant;
-            g_autofree char *name = layout_variant(samples_label(samples, variant), variant);
-            document_named_field(document, field->label, name, field->text);
-        }
     }
 }
 
 void setup_add_fields(Document *document, const Samples *samples, SetupFields *fields_of)
 {
     g_autoptr(GPtrArray) fields = fields_of(samples, false);
-    add_fields(document, samples, fields);
+    add_fields(document, fields);
 
     g_autoptr(GPtrArray) brief_fields = fields_of(samples, true);
     g_autoptr(Document) brief = document_new();
-    add_fields(brief, samples, brief_fields);
+    add_fields(brief, brief_fields);
     document_abridge_fields(document, fields->len, brief);
 }
 
