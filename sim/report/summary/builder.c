@@ -11,9 +11,10 @@ TableBuilder builder_begin(Summary *summary)
 {
     return (TableBuilder){ .summary = summary,
                            .samples = summary->samples,
-                           .shown = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL),
-                           .columns = g_ptr_array_new_with_free_func(column_free),
-                           .zeros = g_ptr_array_new() };
+                           .shown =
+                               owner_take(summary->owner, g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL)),
+                           .columns = owner_take(summary->owner, g_ptr_array_new_with_free_func(column_free)),
+                           .zeros = owner_pointers(summary->owner) };
 }
 
 /* ---- columns ---- */
@@ -128,12 +129,13 @@ SummaryTable *builder_end_table(TableBuilder *builder, const char *subject, cons
         return NULL;
 
     fit_width(builder);
-    SummaryTable *table = g_new(SummaryTable, 1);
+    Owner *owner = builder->summary->owner;
+    SummaryTable *table = owner_alloc(owner, SummaryTable, 1);
     *table = (SummaryTable){ .caption = caption, .subject = subject, .columns = builder->columns };
-    builder->columns = g_ptr_array_new_with_free_func(column_free);
+    builder->columns = owner_take(owner, g_ptr_array_new_with_free_func(column_free));
     columns_omit_repeated_reasons(table->columns);
 
-    table->footnotes = notices_new();
+    table->footnotes = owner_take(owner, notices_new());
     columns_explain(builder->summary, table->columns, &builder->marks, table->footnotes);
     explain_zeros(builder, table->footnotes);
 
@@ -144,8 +146,4 @@ SummaryTable *builder_end_table(TableBuilder *builder, const char *subject, cons
 void builder_end(TableBuilder *builder)
 {
     explain_zeros(builder, builder->summary->footnotes);
-
-    g_hash_table_unref(builder->shown);
-    g_ptr_array_unref(builder->columns);
-    g_ptr_array_unref(builder->zeros);
 }

@@ -28,11 +28,11 @@ typedef struct {
 
 static Draft draft_new(const Summary *summary, const char *subject, const char *caption)
 {
-    SummaryTable *table = g_new0(SummaryTable, 1);
+    SummaryTable *table = owner_alloc(summary->owner, SummaryTable, 1);
     table->subject = subject;
     table->caption = caption;
-    table->columns = g_ptr_array_new_with_free_func(column_free);
-    table->footnotes = notices_new();
+    table->columns = owner_take(summary->owner, g_ptr_array_new_with_free_func(column_free));
+    table->footnotes = owner_take(summary->owner, notices_new());
     return (Draft){ table, *summary };
 }
 
@@ -43,7 +43,7 @@ static void divide_rows(Draft *draft, SectionsOf *sections_of, const char *headi
     table->section_heading = shows_names ? heading : NULL;
 
     bool omits = false;
-    table->rows = g_array_new(FALSE, FALSE, sizeof(SummaryRow));
+    table->rows = owner_array(draft->view.owner, SummaryRow);
     for (guint i = 0; i < draft->view.rows->len; i++) {
         SummaryRow row = *summary_row(&draft->view, i);
         g_autoptr(GPtrArray) sections = sections_of(draft->view.samples, row.id);
