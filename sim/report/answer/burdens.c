@@ -90,7 +90,7 @@ GPtrArray *burdens_select(const Overview *overview, const GArray *rows)
 {
     const Samples *samples = overview->samples;
     Use unfit = has_split_publications(samples, rows) ? IF_WHOLE : IF_SPLIT;
-    GPtrArray *columns = g_ptr_array_new_with_free_func((GDestroyNotify)overview_column_free);
+    GPtrArray *columns = g_ptr_array_new();
     for (const Burden *burden = burdens; burden < burdens + G_N_ELEMENTS(burdens); burden++) {
         if (burden->use == unfit || !headline_has(samples, burden->metric) ||
             overview_find_column(overview, burden->metric) || !is_hidden(samples, burden, rows))
@@ -98,7 +98,7 @@ GPtrArray *burdens_select(const Overview *overview, const GArray *rows)
 
         OverviewColumn column = { OVERVIEW_METRIC, burden->metric, .scale = cell_scale(samples, burden->metric),
                                   .is_burden = true };
-        g_ptr_array_add(columns, overview_column_new(column));
+        g_ptr_array_add(columns, overview_column_new(overview, column));
     }
     return columns;
 }

@@ -81,31 +81,21 @@ static int find_axis(const Samples *samples)
 
 /* ---- the series ---- */
 
-static void series_free(gpointer data)
+static char *joined(Owner *owner, const char *first, const char *separator, const char *second)
 {
-    Series *series = data;
-    g_free(series->design);
-    g_free(series->condition);
-    g_free(series->name);
-    g_array_unref(series->rows);
-    g_free(series);
+    return owner_take(owner, g_strconcat(first, *first && *second ? separator : "", second, NULL));
 }
 
-static char *joined(const char *first, const char *separator, const char *second)
-{
-    return g_strconcat(first, *first && *second ? separator : "", second, NULL);
-}
-
-static Series *series_new(const Samples *samples, RowId row, const bool *designs, const bool *conditions)
+static Series *series_new(Owner *owner, const Samples *samples, RowId row, const bool *designs, const bool *conditions)
 {
     g_autofree char *label = table_clean(samples->variants->len > 1 ? samples_label(samples, row.variant) : "");
     g_autofree char *settings = study_phrase(samples, row.point, designs);
 
-    Series *series = g_new(Series, 1);
-    series->design = joined(label, ", ", settings);
-    series->condition = study_phrase(samples, row.point, conditions);
-    series->name = joined(series->design, " with ", series->condition);
-    series->rows = g_array_new(FALSE, FALSE, sizeof(RowId));
+    Series *series = owner_alloc(owner, Series, 1);
+    series->design = joined(owner, label, ", ", settings);
+    series->condition = owner_take(owner, study_phrase(samples, row.point, conditions));
+    series->name = joined(owner, series->design, " with ", series->condition);
+    series->rows = owner_array(owner, RowId);
     return series;
 }
 
@@ -130,7 +120,7 @@ static guint place_of(const Study *study, RowId row)
 static void add_series(Study *study, Series *series, GPtrArray **rivals)
 {
     if (!*rivals) {
-        *rivals = g_ptr_array_new();
+        *rivals = owner_pointers(study->owner);
         g_ptr_array_add(study->rivals, *rivals);
     }
     g_ptr_array_add(*rivals, series);
@@ -161,7 +151,7 @@ static void collect_series(Study *study)
 
         Series *series = g_hash_table_lookup(known, id);
         if (!series) {
-            series = series_new(samples, row, designs->pdata[row.variant], conditions);
+            series = series_new(study->owner, samples, row, designs->pdata[row.variant], conditions);
             g_hash_table_insert(known, g_strdup(id), series);
             add_series(study, series, &rivals[condition]);
         }
@@ -191,13 +181,15 @@ static void sort_rows(Study *study)
 
 static Study *study_along(const Samples *samples, int axis)
 {
-    Study *study = g_new(Study, 1);
+    Owner *owner = owner_new();
+    Study *study = owner_alloc(owner, Study, 1);
     *study = (Study){
         .samples = samples,
         .axis = axis < 0 ? NULL : sweep_key(samples, (guint)axis),
         .axis_is_design = axis >= 0 && key_is_of_design(samples, (guint)axis),
-        .series = g_ptr_array_new_with_free_func(series_free),
-        .rivals = g_ptr_array_new_with_free_func((GDestroyNotify)g_ptr_array_unref),
+        .series = owner_pointers(owner),
+        .rivals = owner_pointers(owner),
+        .owner = owner,
     };
 
     collect_series(study);
@@ -223,7 +215,5 @@ Study *study_new(const Samples *samples)
 
 void study_free(Study *study)
 {
-    g_ptr_array_unref(study->rivals);
-    g_ptr_array_unref(study->series);
-    g_free(study);
+    owner_free(study->owner);
 }

@@ -2,6 +2,7 @@
 /* The rows of a study, arranged for the answer.  One numeric swept key is the axis.  The variants and the other swept
  * keys make the series, each of which has a row for every value of the axis.  Without an axis, each row is a series. */
 #pragma once
+#include "core/owner.h"
 #include "report/document/document.h"
 #include "report/stored/sweep.h"
 
@@ -20,6 +21,7 @@ typedef struct {
     bool is_descending;
     GPtrArray *series; /* Series *, in the order of the table */
     GPtrArray *rivals; /* a GPtrArray of Series * for each condition */
+    Owner *owner;
 } Study;
 
 Study *study_new(const Samples *samples);

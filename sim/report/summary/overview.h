@@ -44,10 +44,6 @@ static inline bool column_is_of(const OverviewColumn *column, const char *built_
     return g_str_equal(column->metric, built_in) && measure_is_built_in(built_in);
 }
 
-/* Returns a copy with an empty cache. */
-OverviewColumn *overview_column_new(OverviewColumn column);
-void overview_column_free(OverviewColumn *column);
-
 typedef struct {
     const Samples *samples;
     const Goals *goals; /* NULL unless it has criteria */
@@ -63,6 +59,7 @@ typedef struct {
     GPtrArray *groups;
     GArray *rows; /* those of all groups, in the order of the table */
     Pairing *pairings;
+    Owner *owner;
 } Overview;
 
 /* The delivered or completed share of all senders together; NULL if the study has none. */
@@ -71,6 +68,9 @@ const char *overview_share(const Samples *samples);
 Overview *overview_new(const Comparison *comparison);
 void overview_free(Overview *overview);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC(Overview, overview_free)
+
+/* Returns a copy with an empty cache.  It belongs to the overview, but is not among its columns. */
+OverviewColumn *overview_column_new(const Overview *overview, OverviewColumn column);
 
 /* Returns the first column of a metric, or NULL. */
 OverviewColumn *overview_find_column(const Overview *overview, const char *metric);
