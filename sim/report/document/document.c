@@ -22,23 +22,14 @@ static void block_free(gpointer data)
     g_free(block);
 }
 
-static void section_free(gpointer data)
-{
-    DocumentSection *section = data;
-    g_free(section->title);
-    g_ptr_array_unref(section->blocks);
-    g_ptr_array_unref(section->notes);
-    for (FloatKind kind = 0; kind < FLOAT_KINDS; kind++)
-        g_ptr_array_unref(section->kept_labels[kind]);
-    g_free(section);
-}
-
 Document *document_new(void)
 {
-    Document *document = g_new(Document, 1);
-    document->sections = g_ptr_array_new_with_free_func(section_free);
-    document->closing = g_ptr_array_new_with_free_func(block_free);
-    document->commands = g_ptr_array_new_with_free_func(block_free);
+    Owner *owner = owner_new();
+    Document *document = owner_alloc(owner, Document, 1);
+    document->owner = owner;
+    document->sections = owner_pointers(owner);
+    document->closing = owner_take(owner, g_ptr_array_new_with_free_func(block_free));
+    document->commands = owner_take(owner, g_ptr_array_new_with_free_func(block_free));
 
     document_section(document, NULL, false);
     return document;
@@ -46,23 +37,20 @@ Document *document_new(void)
 
 void document_free(Document *document)
 {
-    g_ptr_array_unref(document->sections);
-    g_ptr_array_unref(document->closing);
-    g_ptr_array_unref(document->commands);
-    g_free(document);
+    owner_free(document->owner);
 }
 
 /* ---- describing a document ---- */
 
 void document_section(Document *document, const char *title, bool is_folded)
 {
-    DocumentSection *section = g_new(DocumentSection, 1);
-    section->title = title ? layout_prose(title) : NULL;
+    DocumentSection *section = owner_alloc(document->owner, DocumentSection, 1);
+    section->title = title ? owner_take(document->owner, layout_prose(title)) : NULL;
     section->is_folded = is_folded;
-    section->blocks = g_ptr_array_new_with_free_func(block_free);
-    section->notes = notices_new();
+    section->blocks = owner_take(document->owner, g_ptr_array_new_with_free_func(block_free));
+    section->notes = owner_take(document->owner, notices_new());
     for (FloatKind kind = 0; kind < FLOAT_KINDS; kind++)
-        section->kept_labels[kind] = g_ptr_array_new_with_free_func(g_free);
+        section->kept_labels[kind] = owner_take(document->owner, g_ptr_array_new_with_free_func(g_free));
     g_ptr_array_add(document->sections, section);
 }
 

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The content of a document, for its writers. */
 #pragma once
+#include "core/owner.h"
 #include "report/document/document.h"
 
 typedef enum {
@@ -54,6 +55,7 @@ struct Document {
     GPtrArray *sections; /* DocumentSection *; never empty */
     GPtrArray *closing;  /* Block * */
     GPtrArray *commands; /* Block * */
+    Owner *owner;
 };
 
 /* True if the section has nothing that this format shows. */
