@@ -147,7 +147,7 @@ static Timeline *timelines_read(const Samples *samples)
     static const Timeline unknown = {
         .nodes = NAN, .duration = NAN, .longest = NAN, .settle = NAN, .first_publication = NAN, .last_publication = NAN
     };
-    Timeline *timelines = g_new0(Timeline, row_count(samples) + 1);
+    Timeline *timelines = owner_alloc(samples->owner, Timeline, row_count(samples) + 1);
     for (guint i = 0; i < row_count(samples); i++)
         timelines[i] = unknown;
 

@@ -172,7 +172,7 @@ const VariantPhrases *variant_phrases(const Samples *samples, guint variant)
 {
     if (!samples->descriptions) {
         g_autofree char *json = database_meta(samples->db, META_PHRASES);
-        ((Samples *)samples)->descriptions = phrases_parse(json);
+        ((Samples *)samples)->descriptions = owner_take(samples->owner, phrases_parse(json));
     }
     return g_hash_table_lookup(samples->descriptions, samples_variant(samples, variant));
 }

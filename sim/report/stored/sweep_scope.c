@@ -142,7 +142,7 @@ static void find_originals(RowScope *rows, const Samples *samples, guint variant
 static RowScope *scopes_read(const Samples *samples)
 {
     gsize points = samples->points->len, count = samples->variants->len * points;
-    RowScope *rows = g_new0(RowScope, count);
+    RowScope *rows = owner_alloc(samples->owner, RowScope, count);
 
     for (guint k = 0; k < samples->keys->len; k++) {
         gsize ignoring = 0;

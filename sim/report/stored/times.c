@@ -108,7 +108,7 @@ static Histograms *histograms_of(const Samples *samples)
     for (guint m = 0; m < samples->metrics->len; m++)
         if (histogram_of(samples_metric(samples, m)))
             add_own_percentiles(histograms, samples, m);
-    return ((Samples *)samples)->histograms = histograms;
+    return ((Samples *)samples)->histograms = owner_take(samples->owner, histograms);
 }
 
 const RunTimes *times_find(const Samples *samples, RowId row, const char *histogram, uint32_t replication)
