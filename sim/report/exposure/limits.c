@@ -138,31 +138,11 @@ double runs_for_busy_tail(const RunSet *runs, const char *metric, double limit)
 
 /* ---- upper bounds of the demand, in the unit of the limit ---- */
 
-static double hops(const RunSet *runs)
-{
-    return runs_total(runs, "hops_max").max;
-}
-
 /* There are more first copies than deliveries if they were late, went to relays, or were parts of a publication. */
 static double stored_publications(const RunSet *runs)
 {
     double per_delivery = runs_total(runs, "redundancy").denominator / runs_total(runs, "deliveries").value;
     return runs_total(runs, "publications").max * fmax(per_delivery, 1);
-}
-
-static double bytes_of_node(const RunSet *runs)
-{
-    return runs_total(runs, "load_bytes_max").max;
-}
-
-static double all_bytes(const RunSet *runs)
-{
-    return runs_total(runs, "bytes").max;
-}
-
-static double all_messages(const RunSet *runs)
-{
-    return runs_total(runs, "messages").max;
 }
 
 static double send_queue(const RunSet *runs)
@@ -173,28 +153,29 @@ static double send_queue(const RunSet *runs)
 /* At this bandwidth, all bytes that a node sends in a run take a tenth of the median latency. */
 static double noticeable_bandwidth(const RunSet *runs)
 {
-    return 8 * bytes_of_node(runs) / (0.1 * runs_total(runs, "latency_p50_ms").mean / 1e3);
+    return 8 * runs_total(runs, "load_bytes_max").max / (0.1 * runs_total(runs, "latency_p50_ms").mean / 1e3);
 }
 
 /* A limit without a row is always a hazard. */
 static const struct {
     const char *key;
     ParamType type;
-    double (*demand)(const RunSet *runs);
+    const char *metric;                   /* its maximum is the demand */
+    double (*demand)(const RunSet *runs); /* in place of a metric */
 } limits[] = {
-    { "hop-limit", PARAM_COUNT, hops },
-    { "availability", PARAM_COUNT, stored_publications },
-    { "buffer", PARAM_COUNT, stored_publications },
-    { "keep", PARAM_COUNT, stored_publications },
-    { "window", PARAM_COUNT, stored_publications },
-    { "queue", PARAM_SIZE, bytes_of_node },
-    { "round-bytes", PARAM_SIZE, bytes_of_node },
-    { "site-queue", PARAM_SIZE, all_bytes },
-    { "cancel-after", PARAM_COUNT, all_messages },
-    { "processing-queue", PARAM_COUNT, all_messages },
-    { "over-queue", PARAM_COUNT, send_queue },
-    { "download", PARAM_BANDWIDTH_LAW, noticeable_bandwidth },
-    { "upload", PARAM_BANDWIDTH_LAW, noticeable_bandwidth },
+    { "hop-limit", PARAM_COUNT, .metric = "hops_max" },
+    { "availability", PARAM_COUNT, .demand = stored_publications },
+    { "buffer", PARAM_COUNT, .demand = stored_publications },
+    { "keep", PARAM_COUNT, .demand = stored_publications },
+    { "window", PARAM_COUNT, .demand = stored_publications },
+    { "queue", PARAM_SIZE, .metric = "load_bytes_max" },
+    { "round-bytes", PARAM_SIZE, .metric = "load_bytes_max" },
+    { "site-queue", PARAM_SIZE, .metric = "bytes" },
+    { "cancel-after", PARAM_COUNT, .metric = "messages" },
+    { "processing-queue", PARAM_COUNT, .metric = "messages" },
+    { "over-queue", PARAM_COUNT, .demand = send_queue },
+    { "download", PARAM_BANDWIDTH_LAW, .demand = noticeable_bandwidth },
+    { "upload", PARAM_BANDWIDTH_LAW, .demand = noticeable_bandwidth },
 };
 
 bool limit_is_far(const RunSet *runs, const Section *section, const Param *param, const char *text)
@@ -208,7 +189,7 @@ bool limit_is_far(const RunSet *runs, const Section *section, const Param *param
         if (param->type != limits[i].type || !g_str_equal(param->name, limits[i].key))
             continue;
 
-        double demand = limits[i].demand(runs);
+        double demand = limits[i].metric ? runs_total(runs, limits[i].metric).max : limits[i].demand(runs);
         bool has_overflowed = runs_total(runs, "dropped_queue_full").max > 0;
         return demand > 0 && value_constant(text) >= SAFETY_FACTOR * demand && !has_overflowed;
     }
