@@ -77,12 +77,10 @@ static bool is_several(const Section *section, const char *key)
 
 static bool has_split_publications(const Samples *samples, const GArray *rows)
 {
-    FOR_ITEMS (const RowId, row, rows) {
-        g_autoptr(GPtrArray) streams = settings_sections(settings_of(samples, *row), "workload");
-        for (guint w = 0; w < streams->len; w++)
-            if (is_several(streams->pdata[w], "packets") || is_several(streams->pdata[w], "packet-groups"))
+    FOR_ITEMS (const RowId, row, rows)
+        FOR_SECTIONS_OF (stream, settings_of(samples, *row), "workload")
+            if (is_several(stream, "packets") || is_several(stream, "packet-groups"))
                 return true;
-    }
     return false;
 }
 

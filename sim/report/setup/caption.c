@@ -184,9 +184,8 @@ static void add_differing(Description *setup, const GArray *distinct)
     g_autoptr(GHashTable) titles = g_hash_table_new(g_str_hash, g_str_equal);
     guint count = 0;
     for (guint place = 0; place < setup->variants; place++) {
-        const GPtrArray *sections = variant_settings(setup, place)->sections;
-        FOR_SECTIONS (section, sections) {
-            if (!g_str_equal(section->kind, "failure") || !g_hash_table_add(titles, (gpointer)section->title))
+        FOR_SECTIONS_OF (section, variant_settings(setup, place), "failure") {
+            if (!g_hash_table_add(titles, (gpointer)section->title))
                 continue;
 
             g_autoptr(GPtrArray) sentences = merged_sentences(setup, section->title);

@@ -6,9 +6,8 @@
 
 bool cases_change_failures(const Samples *samples)
 {
-    g_autoptr(GPtrArray) sections = settings_sections(settings_shared(samples, NULL), "failure");
-    for (guint i = 0; i < sections->len; i++)
-        if (any_layer_sets(settings_layers(samples)->of_cases, ((const Section *)sections->pdata[i])->title, NULL))
+    FOR_SECTIONS_OF (failure, settings_shared(samples, NULL), "failure")
+        if (any_layer_sets(settings_layers(samples)->of_cases, failure->title, NULL))
             return true;
 
     return false;

@@ -77,8 +77,7 @@ static double series_step(Reader *reader)
 static double earliest_start(const Ini *settings)
 {
     double start = NAN;
-    g_autoptr(GPtrArray) sections = settings_sections(settings, "workload");
-    FOR_SECTIONS (section, sections)
+    FOR_SECTIONS_OF (section, settings, "workload")
         start = fmin(start, fmax(seconds_of(settings, section->title, "start"), 0));
     return start;
 }

@@ -106,14 +106,10 @@ const char *account_pooling(const Samples *samples)
 GPtrArray *account_consumers(const Samples *samples, RowId row)
 {
     GPtrArray *consumers = g_ptr_array_new();
-    const GPtrArray *sections = settings_of(samples, row)->sections;
     bool is_recorded = measure_is_built_in(ACCOUNT_ADDRESSED) && measure_is_built_in(ACCOUNT_PROCESSED);
-    for (guint i = 0; is_recorded && i < sections->len; i++) {
-        const Section *section = sections->pdata[i];
-        if (g_str_equal(section->kind, "consumer") &&
-            samples_named(samples, row, account_metric(ACCOUNT_ADDRESSED, section->name)).count)
+    FOR_SECTIONS_OF (section, settings_of(samples, row), "consumer")
+        if (is_recorded && samples_named(samples, row, account_metric(ACCOUNT_ADDRESSED, section->name)).count)
             g_ptr_array_add(consumers, (gpointer)g_intern_string(section->name));
-    }
     return consumers;
 }
 

@@ -33,7 +33,12 @@ const char *settings_of_experiment(const Samples *samples, const char *key);
 bool samples_have_precision(const Samples *samples); /* then each row gets as many runs as it needs */
 bool samples_have_sockets(const Samples *samples);   /* some row has `run-on = sockets` */
 
-/* The sections (const Section *) of one kind, such as "failure".  Free the array. */
+/* Runs the next statement for each Section of one kind, such as "failure".  `settings` is evaluated in each round. */
+#define FOR_SECTIONS_OF(section, settings, wanted) \
+    FOR_SECTIONS (section, (settings)->sections) \
+        if (g_str_equal(section->kind, wanted))
+
+/* Returns these sections (const Section *).  Free the array. */
 GPtrArray *settings_sections(const Ini *settings, const char *kind);
 
 /* True if a metric or its suffix is of a tier (scenario/sets/tiers.h) that has no section, while other sets have one.

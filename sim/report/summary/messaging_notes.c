@@ -24,9 +24,8 @@ static bool occurs_by_default(const Samples *samples, const char *metric, const 
         if (!measure_is_built_in(metric) || !(samples_value(samples, row, metric) > 0))
             continue;
 
-        g_autoptr(GPtrArray) sections = settings_sections(settings_of(samples, row), kind);
-        for (guint s = 0; s < sections->len; s++)
-            if (has_default(sections->pdata[s], key, usual))
+        FOR_SECTIONS_OF (section, settings_of(samples, row), kind)
+            if (has_default(section, key, usual))
                 return true;
     }
     return false;
@@ -144,9 +143,8 @@ void messaging_define_headline(const Samples *samples, GPtrArray *footnotes)
 /* Returns the copies that the publishing sockets of ZeroMQ have dropped because their peer was gone. */
 static double drops_of_publishers(const Samples *samples, RowId row)
 {
-    g_autoptr(GPtrArray) sections = settings_sections(settings_of(samples, row), "zmq");
     double drops = 0;
-    FOR_SECTIONS (section, sections)
+    FOR_SECTIONS_OF (section, settings_of(samples, row), "zmq")
         if (has_value(section, "type", "PUB") || has_value(section, "type", "XPUB"))
             drops += account_count(samples, row, "zmq_dropped_peer_gone", section->name);
     return drops;
@@ -167,12 +165,10 @@ typedef bool ClientTest(const Samples *samples, RowId row, const Section *client
 
 static bool some_client(const Samples *samples, ClientTest *passes)
 {
-    FOR_ROWS (row, samples) {
-        g_autoptr(GPtrArray) clients = settings_sections(settings_of(samples, row), "rpc-client");
-        for (guint i = 0; i < clients->len; i++)
-            if (passes(samples, row, clients->pdata[i]))
+    FOR_ROWS (row, samples)
+        FOR_SECTIONS_OF (client, settings_of(samples, row), "rpc-client")
+            if (passes(samples, row, client))
                 return true;
-    }
     return false;
 }
 

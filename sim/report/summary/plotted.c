@@ -64,9 +64,8 @@ void plotted_add_table(TableBuilder *builder)
         return;
 
     g_autoptr(GArray) plotted = g_array_new(FALSE, FALSE, sizeof(guint));
-    g_autoptr(GPtrArray) plots = settings_sections(settings_file(samples), "plot");
-    for (guint i = 0; i < plots->len; i++)
-        add_metrics_of_plot(samples, plots->pdata[i], plotted);
+    FOR_SECTIONS_OF (plot, settings_file(samples), "plot")
+        add_metrics_of_plot(samples, plot, plotted);
 
     bool omits = false;
     for (guint i = 0; i < plotted->len; i++) {
