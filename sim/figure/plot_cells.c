@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "core/each.h"
+#include "core/strv.h"
 #include "figure/plot_roles.h"
 #include "report/format/layout.h"
 #include "report/stored/account.h"
@@ -48,7 +49,7 @@ static char *list_of_distinct(char **labels)
         if (!g_strv_contains((const char *const *)label + 1, *label))
             g_ptr_array_add(distinct, *label);
 
-    return layout_join(distinct, ", ", distinct->len > 2 ? ", " : " and ");
+    return strings_join(distinct, ", ", distinct->len > 2 ? ", " : " and ");
 }
 
 /* Metrics can share a label, as the counters of two communication models do.  Then only their names tell them apart. */

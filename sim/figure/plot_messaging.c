@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "figure/plot_parts.h"
 
+#include "core/strv.h"
 #include "report/format/layout.h"
 #include "report/stored/account.h"
 #include "report/stored/headline.h"
@@ -89,7 +90,7 @@ void plot_choice_subscribers(GPtrArray *requests, Samples *samples)
     if (metrics->len < 2 || metrics->len > PLOT_MOST_CURVES)
         return;
 
-    g_autofree char *list = layout_join(metrics, ", ", ", ");
+    g_autofree char *list = strings_join(metrics, ", ", ", ");
     int key = samples->points->len > 1 ? plot_default_x(samples, &(PlotAsk){ 0 }) : -1;
     PlotAsk *ask = key < 0 ? plot_choice_add(requests, name, plot_sections, ACCOUNT_PROCESSED, "variant")
                            : plot_choice_add(requests, name, plot_sweep, list, sweep_key(samples, (guint)key)->key);

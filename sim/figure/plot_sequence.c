@@ -5,6 +5,7 @@
 #include "core/compare.h"
 #include "core/duration.h"
 #include "core/each.h"
+#include "core/strv.h"
 #include "figure/font.h"
 #include "figure/plot_parts.h"
 #include "figure/sequence/chart_place.h"
@@ -72,7 +73,7 @@ static void add_heads(Canvas *canvas, const ChartPlan *plan, double top, GString
     for (guint i = 0; i < chart->columns->len; i++) {
         const ChartColumn *column = chart_column_at(chart, i);
         g_autofree char *node = g_strdup_printf("node %lu", chart_number(chart, column->node));
-        g_autofree char *names = column->names->len ? layout_join(column->names, ", ", ", ") : g_strdup(node);
+        g_autofree char *names = column->names->len ? strings_join(column->names, ", ", ", ") : g_strdup(node);
         double half = fmin(room, 2 * fmin(plan->x[i], plan->width - plan->x[i]));
         if (font_width(names, BIG, true) > half) {
             g_string_append_printf(key, "  Node %lu: %s.", chart_number(chart, column->node), names);

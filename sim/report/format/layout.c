@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "core/strv.h"
 #include "report/format/table.h"
 
 /* Characters that mark where a colour starts, where bold text starts, and where the colour or the bold text ends.  They
@@ -130,16 +131,7 @@ void layout_paragraph(GString *out, const char *text, guint width)
     for (guint i = 0; i < lines->len; i++) g_string_append_printf(out, "%s\n", (char *)lines->pdata[i]);
 }
 
-char *layout_join(const GPtrArray *texts, const char *between, const char *before_last)
-{
-    GString *out = g_string_new("");
-    for (guint i = 0; i < texts->len; i++)
-        g_string_append_printf(out, "%s%s", !i ? "" : i + 1 == texts->len ? before_last : between,
-                               (char *)texts->pdata[i]);
-    return g_string_free(out, FALSE);
-}
-
-char *layout_list(const GPtrArray *texts) { return layout_join(texts, ", ", " and "); }
+char *layout_list(const GPtrArray *texts) { return strings_join(texts, ", ", " and "); }
 
 char *layout_shell(const char *text)
 {

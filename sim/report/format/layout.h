@@ -34,8 +34,7 @@ GPtrArray *layout_wrap_cell(const char *text, guint width);
 /* Appends the text to `out`, in lines of at most `width` columns. */
 void layout_paragraph(GString *out, const char *text, guint width);
 
-/* Joins an array of char *; layout_list() gives "a, b and c".  Free the result. */
-char *layout_join(const GPtrArray *texts, const char *between, const char *before_last);
+/* Joins an array of char *, as in "a, b and c".  Free the result. */
 char *layout_list(const GPtrArray *texts);
 
 /* Returns a copy of `text` for a shell command, in quotes if it has special characters.  It has no control

@@ -4,6 +4,7 @@
 
 #include "core/compare.h"
 #include "core/phrase.h"
+#include "core/strv.h"
 #include "report/format/layout.h"
 #include "report/stored/sweep.h"
 #include "report/setup/setup_private.h"
@@ -199,7 +200,7 @@ static char *alternatives_text(const GPtrArray *values)
         return NULL;
     if (values->len > MAX_LISTED)
         return range_words(values->pdata[0], values->pdata[values->len - 1]);
-    return layout_join(values, ", ", " or ");
+    return strings_join(values, ", ", " or ");
 }
 
 char *description_swept_values(const Description *setup, const char *section, const char *key)

@@ -2,6 +2,7 @@
 /* Describes a variant that has no phrase of its own, by what the other variants change. */
 #include "report/setup/sentences.h"
 
+#include "core/strv.h"
 #include "report/format/layout.h"
 
 enum { MAX_CONTRASTS = 3 };
@@ -68,7 +69,7 @@ static char *unchanged_text(const Description *setup, const GArray *differing, g
     if (!texts->len)
         return g_strdup("the common settings");
 
-    g_autofree char *line = layout_join(texts, "; ", "; ");
+    g_autofree char *line = strings_join(texts, "; ", "; ");
     return phrase_unbroken(line);
 }
 

@@ -4,6 +4,7 @@
 #include <math.h>
 
 #include "core/metric_text.h"
+#include "core/strv.h"
 #include "report/format/layout.h"
 #include "report/judge/flaw.h"
 #include "report/goal/sentences.h"
@@ -198,7 +199,7 @@ static void explain_misses(Table *table, const Goals *goals, const Goal *goal)
     if (!reasons->len)
         return;
 
-    g_autofree char *list = layout_join(reasons, "; ", "; ");
+    g_autofree char *list = strings_join(reasons, "; ", "; ");
     table_note(table, "", "\"%s\" is missed: %s.", goal->expect->name, list);
 }
 
@@ -249,7 +250,7 @@ static void explain_cases(Table *table, const Goals *goals, const Goal *goal, bo
         if (*(const char *)cases->pdata[v])
             g_ptr_array_add(clauses, take_same_cases(goals->samples, cases, v));
 
-    g_autofree char *list = layout_join(clauses, ";", ";");
+    g_autofree char *list = strings_join(clauses, ";", ";");
     if (clauses->len)
         table_note(table, "", "\"%s\" is missed%s.", goal->expect->name, list);
 }
