@@ -12,11 +12,10 @@ double value_constant(const char *text)
     if (!text)
         return NAN;
 
-    g_autofree char *inner = NULL;
-    g_autofree char *function = parse_call(text, &inner);
+    g_autofree char *argument = look_argument(text, "constant");
     double number;
     Unit unit;
-    return look_value(g_strcmp0(function, "constant") == 0 ? inner : text, &number, &unit) ? number : NAN;
+    return look_value(argument ? argument : text, &number, &unit) ? number : NAN;
 }
 
 bool value_is_default(const Param *param, const char *text)

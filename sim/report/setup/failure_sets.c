@@ -8,6 +8,7 @@
 #include "report/setup/setup_private.h"
 #include "report/stored/query.h"
 #include "report/stored/sweep_domains.h"
+#include "scenario/look.h"
 
 /* ---- domains ---- */
 
@@ -137,9 +138,8 @@ bool phrase_site(Description *setup, const char *name)
 
 bool phrase_site_of_selector(Description *setup, const char *selector)
 {
-    g_autofree char *name = NULL;
-    g_autofree char *function = selector ? parse_call(selector, &name) : NULL;
-    return g_strcmp0(function, "place") == 0 && phrase_site(setup, name);
+    g_autofree char *name = selector ? look_argument(selector, "place") : NULL;
+    return phrase_site(setup, name);
 }
 
 /* ---- sets and groups ---- */

@@ -6,6 +6,7 @@
 #include "core/formatted.h"
 #include "model/model.h"
 #include "report/exposure/written.h"
+#include "scenario/look.h"
 
 enum {
     MAX_OF_ROLE = 24, /* further sections are only counted */
@@ -51,9 +52,8 @@ static void add_process(GPtrArray *clauses, const Section *process)
         add_clause(clauses, "starts at %s", start);
 
     const char *restart = written_value(process, "restart");
-    g_autofree char *delay = NULL;
-    g_autofree char *function = restart ? parse_call(restart, &delay) : NULL;
-    g_autofree char *after = value_words(g_strcmp0(function, "after") == 0 ? delay : restart);
+    g_autofree char *delay = restart ? look_argument(restart, "after") : NULL;
+    g_autofree char *after = value_words(delay ? delay : restart);
     if (g_strcmp0(restart, "never") == 0)
         add_clause(clauses, "never restarts");
     else if (restart)

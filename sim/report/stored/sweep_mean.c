@@ -6,13 +6,12 @@
 #include "core/intern.h"
 #include "report/format/layout.h"
 #include "scenario/cases.h"
+#include "scenario/look.h"
 
 /* Returns "10 min" for "exponential(10 min)"; NULL for any other value.  The text is never freed. */
 static const char *exponential_mean(const SweepValue *value)
 {
-    g_autofree char *mean = NULL;
-    g_autofree char *function = parse_call(value->raw, &mean);
-    return g_strcmp0(function, "exponential") == 0 ? g_intern_string(mean) : NULL;
+    return intern_taken(look_argument(value->raw, "exponential"));
 }
 
 bool sweep_has_means(const SweepKey *key)
