@@ -391,12 +391,9 @@ static char *cause_in_prose(const Samples *samples, const Cause *cause, const ch
     g_string_printf(text, "%s %s", openings[cause->kind], scope);
 
     bool names_point = point >= 0 && samples->points->len > 1;
-    if (variant < 0 && !names_point) {
-        g_string_append_printf(text, ": %s", cause->quoted.text);
-        return g_string_free(text, FALSE);
-    }
-
-    g_string_append(text, ". For example,");
+    bool is_example = variant >= 0 || names_point;
+    if (is_example)
+        g_string_append(text, ". For example,");
     if (variant >= 0)
         g_string_append_printf(text, " in \"%s\"", samples_label(samples, (guint)variant));
     if (names_point) {
@@ -404,7 +401,7 @@ static char *cause_in_prose(const Samples *samples, const Cause *cause, const ch
         g_string_append_printf(text, " with %s", setting);
     }
 
-    g_string_append_printf(text, ", %s", cause->quoted.text);
+    g_string_append_printf(text, "%s %s", is_example ? "," : ":", cause->quoted.text);
     return g_string_free(text, FALSE);
 }
 

@@ -4,6 +4,7 @@
 #include <math.h>
 #include <string.h>
 
+#include "core/each.h"
 #include "core/metric_text.h"
 #include "report/stored/query.h"
 #include "world/features/note_topics.h"
@@ -91,11 +92,10 @@ static RunCounts count_runs(const Samples *samples, RowId row)
     g_autoptr(GHashTable) with_nodes = g_hash_table_new(NULL, NULL);
 
     const GArray *metrics = telling_metrics(samples);
-    for (guint k = 0; k < metrics->len; k++) {
-        guint m = g_array_index(metrics, guint, k);
-        double limit = limit_of(samples_metric(samples, m), false);
+    FOR_ITEMS (const guint, m, metrics) {
+        double limit = limit_of(samples_metric(samples, *m), false);
         guint runs;
-        const Sample *list = samples_of(samples, row, m, &runs);
+        const Sample *list = samples_of(samples, row, *m, &runs);
         for (guint i = 0; i < runs; i++) {
             g_hash_table_add(checked, GUINT_TO_POINTER(list[i].replication));
             if (list[i].value > limit)

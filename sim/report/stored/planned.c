@@ -9,12 +9,10 @@
 static char *overrides_of(const Plan *plan)
 {
     GString *lines = g_string_new("");
-    const GPtrArray *sections = plan->layers->sets->sections;
-    for (guint i = 0; i < sections->len; i++) {
-        const Section *section = sections->pdata[i];
+    FOR_SECTIONS (section, plan->layers->sets->sections) {
         const Entry *entry = &g_array_index(section->entries, Entry, 0);
         g_autofree char *prefix = g_strjoin(".", section->kind, section->name, NULL);
-        g_string_append_printf(lines, "%s%s.%s=%s", i ? "\n" : "", prefix, entry->key, entry->value);
+        g_string_append_printf(lines, "%s%s.%s=%s", lines->len ? "\n" : "", prefix, entry->key, entry->value);
     }
     return g_string_free(lines, FALSE);
 }

@@ -31,7 +31,8 @@ static const char *histogram_of(const char *metric)
     return histogram ? measure_of_same_part(histogram, metric) : NULL;
 }
 
-const char *times_ratio(const char *metric)
+/* Returns the ratio that counts the cases of a percentile; NULL if there is none. */
+static const char *times_ratio(const char *metric)
 {
     const MetricCases *cases = metric_cases(measure_find(metric));
     const char *ratio = metric_text(measure_find(metric), METRIC_COUNTED_BY);
@@ -145,7 +146,7 @@ static double longest_latency(const Samples *samples, RowId row, const char *met
 }
 
 /* Follows METRIC_ELSE_HISTOGRAMS.  A part with all publications has the windows of the whole run. */
-static RunTimes *find_other_times(const Samples *samples, const char *metric, guint row, uint32_t replication)
+static const RunTimes *find_other_times(const Samples *samples, RowId row, const char *metric, uint32_t replication)
 {
     const char *others = metric_text(measure_find(metric), METRIC_ELSE_HISTOGRAMS);
     if (!others)
@@ -154,11 +155,11 @@ static RunTimes *find_other_times(const Samples *samples, const char *metric, gu
     g_autofree char *whole = measure_base(metric);
     g_autofree char *list = g_strjoin(",", histogram_of(whole), others, NULL);
     g_auto(GStrv) names = g_strsplit(list, ",", -1);
-    RunTimes *found = NULL;
+    const RunTimes *found = NULL;
     for (char **name = names; *name && !found; name++)
-        found = histograms_find(histograms_of(samples), measure_of_same_part(*name, metric), row, replication);
+        found = times_find(samples, row, measure_of_same_part(*name, metric), replication);
     for (char **name = names; *name && !found; name++)
-        found = histograms_find(histograms_of(samples), *name, row, replication);
+        found = times_find(samples, row, *name, replication);
     return found;
 }
 
@@ -175,21 +176,20 @@ static RowTimes *row_times_new(const Samples *samples, RowId row, const char *me
     bool is_stored = samples_find(samples->metrics, metric) >= 0;
     bool is_complete = samples_find(samples->metrics, counted) >= 0 || !is_stored;
     FOR_ITEMS (const Sample, cases, times->cases) {
-        guint index = row_index(samples, row);
-        RunTimes *own = histograms_find(histograms_of(samples), histogram, index, cases->replication);
-        RunTimes *all = histograms_find(histograms_of(samples), of_all, index, cases->replication);
+        const RunTimes *own = times_find(samples, row, histogram, cases->replication);
+        const RunTimes *all = times_find(samples, row, of_all, cases->replication);
 
         /* A part or phase that has all arrivals of its run needs no histogram of its own. */
         bool has_value = !isnan(samples_named_at(samples, row, metric, cases->replication));
         if (!own && has_value)
-            own = find_other_times(samples, metric, index, cases->replication);
+            own = find_other_times(samples, row, metric, cases->replication);
 
         double arrivals = own && is_of_deliveries ? run_times_count(own) : cases->numerator;
         if (is_of_deliveries && has_value) /* the ratio may count catch-ups too */
             arrivals = fmin(arrivals, run_times_count(all));
         if (all && run_times_count(all) == arrivals && (!own || is_of_deliveries))
             own = all;
-        g_ptr_array_add(times->runs, own);
+        g_ptr_array_add(times->runs, (gpointer)own);
 
         double longest = is_of_deliveries ? longest_latency(samples, row, metric, cases->replication) : INFINITY;
         g_array_append_val(times->longest, longest);

@@ -14,9 +14,6 @@ typedef struct {
     GArray *totals; /* of curves (curve.h): for each run, the count (double) that stands for all its cases; else NULL */
 } RowTimes;
 
-/* Returns the ratio that counts the cases of a percentile; NULL if there is none. */
-const char *times_ratio(const char *metric);
-
 /* `metric` has METRIC_HISTOGRAM, and may name a part.  The result lives until metrics are added. */
 const RowTimes *times_of_row(const Samples *samples, RowId row, const char *metric);
 

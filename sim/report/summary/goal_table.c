@@ -128,13 +128,11 @@ static char *missed_cases_text(const Samples *samples, const GoalCell *cell)
 
 static void add_verdict(Table *table, const Samples *samples, const GoalCell *cell, bool names_cases)
 {
-    g_autoptr(GString) text = g_string_new(goal_verdict_names[cell->verdict]);
     g_autofree char *cases = missed_cases_text(samples, cell);
-    if (names_cases)
-        g_string_append(text, cases);
+    g_autofree char *text = g_strconcat(goal_verdict_names[cell->verdict], names_cases ? cases : "", NULL);
 
     bool may_be_chance = cell->missed_cases && !cell->is_miss_proven;
-    table_add_marked(table, text->str, may_be_chance ? CHANCE_MARK : "");
+    table_add_marked(table, text, may_be_chance ? CHANCE_MARK : "");
     if (may_be_chance)
         table_note(table, CHANCE_MARK, "More or longer runs could turn this miss.");
 }
