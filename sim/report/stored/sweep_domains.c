@@ -93,9 +93,8 @@ bool domains_name_counts(const Samples *samples, SweepKey *key)
 
     for (guint i = 0; i < key->count; i++) {
         SweepValue *value = &key->values[i];
-        g_autofree char *number = value->text;
         g_autofree char *noun = domain_noun_for(nouns.of_value[i] ? nouns.of_value[i] : "node", value->value);
-        value->text = g_strconcat(number, NO_BREAK, noun, NULL);
+        value->text = owner_take(samples->owner, g_strconcat(value->text, NO_BREAK, noun, NULL));
     }
     return true;
 }
