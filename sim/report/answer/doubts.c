@@ -15,8 +15,8 @@ typedef struct {
 } Doubted;
 
 struct Doubts {
-    const Samples *samples;
-    GArray *list; /* Doubted */
+    const Study *study; /* it owns the doubts */
+    GArray *list;       /* Doubted */
     bool lacks_runs;
     bool has_bound; /* a verdict rests on a lower bound */
     bool lacks_windows;
@@ -27,7 +27,8 @@ static Doubted *doubted_of(Doubts *doubts, const char *what)
     FOR_ITEMS (Doubted, doubted, doubts->list)
         if (g_str_equal(doubted->what, what))
             return doubted;
-    g_array_append_val(doubts->list, ((Doubted){ g_intern_string(what), .lines = g_ptr_array_new() }));
+    g_array_append_val(doubts->list,
+                       ((Doubted){ g_intern_string(what), .lines = owner_pointers(doubts->study->owner) }));
     return &g_array_index(doubts->list, Doubted, doubts->list->len - 1);
 }
 
@@ -80,8 +81,8 @@ static void add_verdicts(Doubts *doubts, const Study *study, const Goals *goals,
 
 Doubts *doubts_new(const Study *study, const Goals *goals)
 {
-    Doubts *doubts = g_new(Doubts, 1);
-    *doubts = (Doubts){ .samples = study->samples, .list = g_array_new(FALSE, FALSE, sizeof(Doubted)) };
+    Doubts *doubts = owner_alloc(study->owner, Doubts, 1);
+    *doubts = (Doubts){ .study = study, .list = owner_array(study->owner, Doubted) };
     for (guint s = 0; goals && s < study->series->len; s++)
         add_verdicts(doubts, study, goals, study->series->pdata[s]);
     return doubts;
@@ -97,8 +98,7 @@ static guint count_orders(const Doubts *doubts)
     return count;
 }
 
-/* Frees `doubts`. */
-static void state(Doubts *doubts, Document *document, const char *remedy, bool lists_all)
+static void state(const Doubts *doubts, Document *document, const char *remedy, bool lists_all)
 {
     guint orders = count_orders(doubts);
     bool lists_orders = orders <= MAX_ORDERS || lists_all;
@@ -110,7 +110,6 @@ static void state(Doubts *doubts, Document *document, const char *remedy, bool l
         g_autofree char *list = layout_list(doubted->lines);
         if (!doubted->is_order || lists_orders)
             g_string_append_printf(text, "%s%s%s%s", text->len ? "; " : "", doubted->what, *list ? " in " : "", list);
-        g_ptr_array_unref(doubted->lines);
     }
 
     if (text->len)
@@ -118,15 +117,14 @@ static void state(Doubts *doubts, Document *document, const char *remedy, bool l
                       doubts->has_bound ? " A value with > needs a longer run." : "",
                       doubts->lacks_windows ? " The runs are from an earlier release; repeat them with run --update."
                                             : "");
-    g_array_unref(doubts->list);
-    g_free(doubts);
 }
 
 /* A note on rare outages has already asked for the runs. */
 void doubts_conclude(Doubts *doubts, Document *document, bool lists_all)
 {
-    g_autofree char *request = outage_runs_needed(doubts->samples) > 0 ? g_strdup("more runs can settle this")
-                                                                       : more_runs_request(doubts->samples, 0);
+    g_autofree char *request = outage_runs_needed(doubts->study->samples) > 0
+                                   ? g_strdup("more runs can settle this")
+                                   : more_runs_request(doubts->study->samples, 0);
     g_autoptr(GString) remedy = g_string_new("");
     if (doubts->lacks_runs)
         g_string_printf(remedy, " %c%s.", g_ascii_toupper(*request), request + 1);

@@ -16,7 +16,7 @@ void doubts_add(Doubts *doubts, const char *what, const char *line);
 /* The same for an order of variants.  Of many, only the number is given, unless the sentence `lists_all`. */
 void doubts_add_order(Doubts *doubts, const char *what, const char *line);
 
-/* Adds the sentence with its remedy, if there is any doubt, and frees `doubts`. */
+/* Adds the sentence with its remedy, if there is any doubt. */
 void doubts_conclude(Doubts *doubts, Document *document, bool lists_all);
 
 /* The sentence for goals that no answer follows.  A note has its remedy. */

@@ -73,12 +73,10 @@ static double lowest_share(const Overview *overview, const GArray *rows)
 /* Takes over `rows`, which may be NULL.  Of equally hard points, the later one is kept. */
 static void keep_harder(const Overview *overview, QuotedPoint *hardest, const GPtrArray *rivals, GArray *rows)
 {
-    g_autoptr(GArray) other = rows;
-    if (!rows || (hardest->rows && lowest_share(overview, rows) > lowest_share(overview, hardest->rows)))
-        return;
-
-    other = hardest->rows;
-    *hardest = (QuotedPoint){ rivals, rows };
+    owner_take(overview->owner, rows);
+    bool is_easier = rows && hardest->rows && lowest_share(overview, rows) > lowest_share(overview, hardest->rows);
+    if (rows && !is_easier)
+        *hardest = (QuotedPoint){ rivals, rows };
 }
 
 QuotedPoint answer_select_point(const Overview *overview)

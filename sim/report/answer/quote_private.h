@@ -132,7 +132,7 @@ GArray *rivals_rows(const GPtrArray *rivals, guint place);
 
 typedef struct {
     const GPtrArray *rivals; /* one of Study.rivals */
-    GArray *rows;            /* a RowId for each of them; free it */
+    GArray *rows;            /* a RowId for each of them; the overview owns it */
 } QuotedPoint;
 
 QuotedPoint answer_select_point(const Overview *overview);
