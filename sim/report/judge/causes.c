@@ -59,22 +59,15 @@ typedef struct {
     guint variants;
     GPtrArray *list;    /* Cause * */
     GHashTable *by_key; /* the same, by kind, topic and reason */
+    Owner *owner;
 } Causes;
 
 /* ---- grouping ---- */
 
-static void cause_free(gpointer data)
-{
-    Cause *cause = data;
-    g_free(cause->quoted.text);
-    g_free(cause->advice.text);
-    g_free(cause);
-}
-
 static Causes causes_new(Owner *owner, guint variants)
 {
-    return (Causes){ variants, owner_pointers_with(owner, cause_free),
-                     owner_take(owner, g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL)) };
+    return (Causes){ variants, owner_pointers(owner),
+                     owner_take(owner, g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL)), owner };
 }
 
 static Cause *find_or_add(Causes *causes, CauseKind kind, const Remark *remark)
@@ -85,21 +78,20 @@ static Cause *find_or_add(Causes *causes, CauseKind kind, const Remark *remark)
     if (cause)
         return cause;
 
-    cause = g_malloc0(sizeof(Cause) + causes->variants * sizeof(guint));
+    cause = owner_take_with(causes->owner, g_malloc0(sizeof(Cause) + causes->variants * sizeof(guint)), g_free);
     cause->kind = kind;
     g_ptr_array_add(causes->list, cause);
     g_hash_table_insert(causes->by_key, g_steal_pointer(&key), cause);
     return cause;
 }
 
-static void quote_if_better(Quotation *quotation, const Remark *remark, guint rank)
+static void quote_if_better(Owner *owner, Quotation *quotation, const Remark *remark, guint rank)
 {
     /* The largest store also suits the other runs. */
     if (quotation->text && quotation->rank <= rank && remark->store_size <= quotation->store_size)
         return;
 
-    g_free(quotation->text);
-    *quotation = (Quotation){ g_utf8_make_valid(remark->text, -1),
+    *quotation = (Quotation){ owner_take(owner, g_utf8_make_valid(remark->text, -1)),
                               g_intern_string(remark->topic),
                               remark->variant,
                               remark->point,
@@ -126,9 +118,9 @@ static void causes_add(Causes *causes, const Remark *remark)
     cause->is_warning |= !g_str_has_prefix(remark->topic, REMARK_NOTE);
     cause->texts_differ |= cause->quoted.text && strcmp(cause->quoted.text, remark->text) != 0;
     cause->points_differ |= cause->quoted.text && cause->quoted.point != remark->point;
-    quote_if_better(&cause->quoted, remark, rank);
+    quote_if_better(causes->owner, &cause->quoted, remark, rank);
     if (topic == ADVICE_TOPIC)
-        quote_if_better(&cause->advice, remark, rank);
+        quote_if_better(causes->owner, &cause->advice, remark, rank);
 
     if (!cause->total || cause->last_run != remark->run) {
         cause->last_run = remark->run;
