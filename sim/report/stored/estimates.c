@@ -60,18 +60,11 @@ static gboolean key_equal(gconstpointer a, gconstpointer b)
     return memcmp(a, b, sizeof(EntryKey)) == 0;
 }
 
-static void entry_free(gpointer entry)
-{
-    if (((EntryKey *)entry)->rows.base.variant == ALONE)
-        g_free(((CellEntry *)entry)->cell.judged);
-    g_free(entry);
-}
-
 /* A set of entries, each of which begins with its key. */
 static GHashTable *entries_of(const Samples *samples)
 {
     if (!samples->estimates)
-        ((Samples *)samples)->estimates = g_hash_table_new_full(key_hash, key_equal, entry_free, NULL);
+        ((Samples *)samples)->estimates = g_hash_table_new_full(key_hash, key_equal, g_free, NULL);
     return samples->estimates;
 }
 
