@@ -13,7 +13,7 @@ TableBuilder builder_begin(Summary *summary)
                            .samples = summary->samples,
                            .shown =
                                owner_take(summary->owner, g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL)),
-                           .columns = owner_take(summary->owner, g_ptr_array_new_with_free_func(column_free)),
+                           .columns = owner_pointers(summary->owner),
                            .zeros = owner_pointers(summary->owner) };
 }
 
@@ -132,7 +132,7 @@ SummaryTable *builder_end_table(TableBuilder *builder, const char *subject, cons
     Owner *owner = builder->summary->owner;
     SummaryTable *table = owner_alloc(owner, SummaryTable, 1);
     *table = (SummaryTable){ .caption = caption, .subject = subject, .columns = builder->columns };
-    builder->columns = owner_take(owner, g_ptr_array_new_with_free_func(column_free));
+    builder->columns = owner_pointers(owner);
     columns_omit_repeated_reasons(table->columns);
 
     table->footnotes = owner_take(owner, notices_new());

@@ -12,7 +12,7 @@
 
 typedef struct {
     Document *document;
-    Summary summary; /* has only rows */
+    Summary summary; /* has only rows, and an owner */
     guint marks;     /* of the tables so far */
 } Listing;
 
@@ -23,27 +23,21 @@ typedef struct {
     bool has_intervals;
 } ListLayout;
 
-static Listing listing_begin(Document *document, const Samples *samples, guint max_rows)
+static Listing listing_begin(Owner *owner, Document *document, const Samples *samples, guint max_rows)
 {
     Summary summary = { .samples = samples,
-                        .rows = summary_select_rows(samples, max_rows),
-                        .merges_rows = summary_distinct_rows(samples) < row_count(samples) };
+                        .rows = owner_take(owner, summary_select_rows(samples, max_rows)),
+                        .merges_rows = summary_distinct_rows(samples) < row_count(samples),
+                        .owner = owner };
 
     /* These two concern the headline, and are told beside it or on standard error. */
     return (Listing){ document, summary, .marks = 1U << MARK_FEW_RUNS | 1U << MARK_LOAD_UNCHECKED };
 }
 
-static void listing_clear(Listing *listing)
-{
-    g_array_unref(listing->summary.rows);
-}
-
-G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(Listing, listing_clear)
-
 /* Returns a SummaryColumn * for each metric.  Free the array. */
 static GPtrArray *columns_of(const Listing *listing, const guint *metrics, guint count, guint options)
 {
-    GPtrArray *columns = g_ptr_array_new_with_free_func(column_free);
+    GPtrArray *columns = g_ptr_array_new();
     for (guint i = 0; i < count; i++) {
         const char *metric = samples_metric(listing->summary.samples, metrics[i]);
         g_ptr_array_add(columns, column_of_metric(&listing->summary, metric, options));
@@ -186,8 +180,8 @@ static bool is_constant(const Samples *samples, guint metric)
 /* Such a value stands for all rows, so the marks of one do not apply. */
 static void add_constants(const Listing *listing, const GArray *metrics)
 {
-    g_auto(Listing) first = { listing->document, listing->summary, 0 };
-    first.summary.rows = g_array_new(FALSE, TRUE, sizeof(SummaryRow));
+    Listing first = { listing->document, listing->summary, 0 };
+    first.summary.rows = owner_take(first.summary.owner, g_array_new(FALSE, TRUE, sizeof(SummaryRow)));
     g_array_set_size(first.summary.rows, 1);
 
     add_list(&first, "Metrics with the same value in every run", metrics, (ListLayout){ 1, .has_names = true });
@@ -228,7 +222,8 @@ Document *listing_document(const Samples *samples, const GArray *chosen, const G
     Document *document = document_new();
     setup_add_to_document(document, samples);
 
-    g_auto(Listing) listing = listing_begin(document, samples, G_MAXUINT);
+    g_autoptr(Owner) owner = owner_new();
+    Listing listing = listing_begin(owner, document, samples, G_MAXUINT);
     if (is_complete)
         add_all(&listing, chosen);
     else
@@ -241,7 +236,8 @@ Document *listing_document(const Samples *samples, const GArray *chosen, const G
 void listing_add_means(Document *document, const Samples *samples, const GArray *chosen, const char *title)
 {
     enum { MAX_SIDE_BY_SIDE = 4 }; /* variants */
-    g_auto(Listing) listing = listing_begin(document, samples, SUMMARY_MAX_ROWS);
+    g_autoptr(Owner) owner = owner_new();
+    Listing listing = listing_begin(owner, document, samples, SUMMARY_MAX_ROWS);
     if (samples->points->len == 1 && samples->variants->len <= MAX(chosen->len, MAX_SIDE_BY_SIDE)) {
         add_list(&listing, title, chosen, (ListLayout){ .variants = samples->variants->len });
         return;

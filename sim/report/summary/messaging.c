@@ -31,7 +31,7 @@ static Draft draft_new(const Summary *summary, const char *subject, const char *
     SummaryTable *table = owner_alloc(summary->owner, SummaryTable, 1);
     table->subject = subject;
     table->caption = caption;
-    table->columns = owner_take(summary->owner, g_ptr_array_new_with_free_func(column_free));
+    table->columns = owner_pointers(summary->owner);
     table->footnotes = owner_take(summary->owner, notices_new());
     return (Draft){ table, *summary };
 }
@@ -117,7 +117,7 @@ static void add_plan(const Draft *draft)
     const Samples *samples = draft->view.samples;
     const char *common = account_shared_item(samples, NULL);
     g_autofree char *heading = common ? g_strdup_printf("%ss in the workload", common) : g_strdup("workload");
-    SummaryColumn *column = column_with_heading(heading);
+    SummaryColumn *column = column_with_heading(&draft->view, heading);
     column->is_text = !common;
     g_ptr_array_add(draft->table->columns, column);
 
@@ -138,7 +138,7 @@ static void add_plan(const Draft *draft)
 /* Adds a time that only some kinds of senders have.  The cells of the others stay blank. */
 static void add_own_time(const Draft *draft, const char *metric, const char *words)
 {
-    g_autoptr(SummaryColumn) column = column_of_metric(&draft->view, metric, 0);
+    SummaryColumn *column = column_of_metric(&draft->view, metric, 0);
     bool has_value = false;
     FOR_ITEMS (const SummaryCell, cell, column->cells) {
         has_value |= !cell->is_empty;
@@ -148,14 +148,14 @@ static void add_own_time(const Draft *draft, const char *metric, const char *wor
 
     column_rename(column, NULL, column_group(&draft->view, words, metric));
     if (has_value)
-        g_ptr_array_add(draft->table->columns, g_steal_pointer(&column));
+        g_ptr_array_add(draft->table->columns, column);
 }
 
 /* Lost work can raise the rate by shortening this time, so the two stand side by side. */
 static void add_active_time(const Draft *draft)
 {
     const Scale seconds = { .factor = 1, .unit = "s" };
-    g_autoptr(SummaryColumn) column = column_with_heading("duration of the work (s)");
+    SummaryColumn *column = column_with_heading(&draft->view, "duration of the work (s)");
     bool has_value = false;
 
     FOR_ITEMS (const SummaryRow, row, draft->view.rows) {
@@ -168,7 +168,7 @@ static void add_active_time(const Draft *draft)
     }
 
     if (has_value)
-        g_ptr_array_add(draft->table->columns, g_steal_pointer(&column));
+        g_ptr_array_add(draft->table->columns, column);
 }
 
 static bool rows_are_equal(const Draft *draft, guint a, guint b)
@@ -229,7 +229,7 @@ static void add_senders(Summary *summary)
 static void add_total(const Draft *draft)
 {
     const Samples *samples = draft->view.samples;
-    SummaryColumn *column = column_with_heading("total");
+    SummaryColumn *column = column_with_heading(&draft->view, "total");
     g_ptr_array_add(draft->table->columns, column);
 
     FOR_ITEMS (const SummaryRow, row, draft->view.rows) {
