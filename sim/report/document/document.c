@@ -28,8 +28,8 @@ Document *document_new(void)
     Document *document = owner_alloc(owner, Document, 1);
     document->owner = owner;
     document->sections = owner_pointers(owner);
-    document->closing = owner_take(owner, g_ptr_array_new_with_free_func(block_free));
-    document->commands = owner_take(owner, g_ptr_array_new_with_free_func(block_free));
+    document->closing = owner_pointers_with(owner, block_free);
+    document->commands = owner_pointers_with(owner, block_free);
 
     document_section(document, NULL, false);
     return document;
@@ -47,10 +47,10 @@ void document_section(Document *document, const char *title, bool is_folded)
     DocumentSection *section = owner_alloc(document->owner, DocumentSection, 1);
     section->title = title ? owner_take(document->owner, layout_prose(title)) : NULL;
     section->is_folded = is_folded;
-    section->blocks = owner_take(document->owner, g_ptr_array_new_with_free_func(block_free));
+    section->blocks = owner_pointers_with(document->owner, block_free);
     section->notes = owner_take(document->owner, notices_new());
     for (FloatKind kind = 0; kind < FLOAT_KINDS; kind++)
-        section->kept_labels[kind] = owner_take(document->owner, g_ptr_array_new_with_free_func(g_free));
+        section->kept_labels[kind] = owner_pointers_with(document->owner, g_free);
     g_ptr_array_add(document->sections, section);
 }
 

@@ -36,7 +36,7 @@ static CaptionFailure *find_or_add(Owner *owner, GArray *distinct, FailureOfVari
             return failure;
 
     CaptionFailure failure = { g_intern_string(sentence), own, owner_pointers(owner),
-                               owner_take(owner, g_ptr_array_new_with_free_func(g_free)) };
+                               owner_pointers_with(owner, g_free) };
     g_array_append_val(distinct, failure);
     return &g_array_index(distinct, CaptionFailure, distinct->len - 1);
 }

@@ -7,7 +7,6 @@
 #include <string.h>
 
 #include "core/intern.h"
-#include "core/owner.h"
 #include "report/answer/answer.h"
 #include "report/setup/sentences.h"
 #include "report/setup/setup_sections.h"
@@ -474,7 +473,7 @@ VariantLines variant_lines_new(const Description *setup)
             count_one(counts, g_strdup(g_array_index(items, Item, i).identity));
     }
 
-    VariantLines lines = { .own = owner_take(setup->owner, g_ptr_array_new_with_free_func(g_free)) };
+    VariantLines lines = { .own = owner_pointers_with(setup->owner, g_free) };
     for (SetupTopic topic = 0; topic < TOPIC_COUNT; topic++)
         lines.shared[topic] =
             owner_take(setup->owner, join_shared(setup, all->len ? all->pdata[0] : NULL, counts, topic));
