@@ -99,10 +99,10 @@ static void weigh_doubts(Goal *goal, Samples *samples)
     }
 }
 
-static Goal *goal_new(const Expect *expect, const Plan *plan, Samples *samples)
+static Goal *goal_new(Owner *owner, const Expect *expect, const Plan *plan, Samples *samples)
 {
-    Goal *goal = g_new(Goal, 1);
-    *goal = (Goal){ expect, .rows = g_new0(Verdict, row_count(samples)) };
+    Goal *goal = owner_alloc(owner, Goal, 1);
+    *goal = (Goal){ expect, .rows = owner_alloc(owner, Verdict, row_count(samples)) };
     FOR_ROWS (row, samples)
         if (expectation_covers(expect, plan, samples, row))
             goal->rows[row_index(samples, row)] = goal_judge(expect, samples, row);
@@ -115,22 +115,18 @@ static Goal *goal_new(const Expect *expect, const Plan *plan, Samples *samples)
 Goals *goals_judge(const Plan *plan, Samples *samples)
 {
     expectation_look_up(plan, samples);
-    Goals *goals = g_new(Goals, 1);
-    *goals = (Goals){ plan, samples, g_ptr_array_new_with_free_func(g_free), .shown = g_ptr_array_new() };
+    Owner *owner = owner_new();
+    Goals *goals = owner_alloc(owner, Goals, 1);
+    *goals = (Goals){ plan, samples, owner_pointers(owner), .shown = owner_pointers(owner), .owner = owner };
     for (guint i = 0; i < plan->expects->len; i++)
-        g_ptr_array_add(goals->all, goal_new(plan->expects->pdata[i], plan, samples));
+        g_ptr_array_add(goals->all, goal_new(owner, plan->expects->pdata[i], plan, samples));
     choose_shown(goals);
     return goals;
 }
 
 void goals_free(Goals *goals)
 {
-    FOR_POINTERS (Goal, goal, goals->all)
-        g_free(goal->rows);
-
-    g_ptr_array_unref(goals->all);
-    g_ptr_array_unref(goals->shown);
-    g_free(goals);
+    owner_free(goals->owner);
 }
 
 /* ---- one row ---- */

@@ -31,6 +31,7 @@ typedef struct Goals {
     GPtrArray *shown;
     bool has_criteria; /* among them */
     bool form_table;   /* the table shows them, and not the lines */
+    Owner *owner;
 } Goals;
 
 /* Also tells more_runs_ask() what the verdicts need.  The plan and the results must outlive the table. */

@@ -25,6 +25,7 @@ typedef struct StoredSettings {
     GHashTable *cache;     /* description of a request → its answer (Ini *) */
     GHashTable *rows;      /* variant and point (guint64) → the answer of settings_of() */
     StoredValues *values;  /* of the keys that the scenario does not write */
+    Owner *owner;
 } StoredSettings;
 
 /* ---- reading ---- */
@@ -76,15 +77,15 @@ void settings_load(Samples *samples, char *const *overrides)
     layers_unify_spellings(layers);
     joined_read_origins(samples->db, layers);
 
-    StoredSettings *stored = g_new(StoredSettings, 1);
-    *stored = (StoredSettings){
-        .layers = layers,
-        .values = database_values(samples->db),
-        .variants = g_hash_table_new(g_str_hash, g_str_equal),
-        .spellings = index_spellings(layers->axes),
-        .cache = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, (GDestroyNotify)ini_free),
-        .rows = g_hash_table_new_full(hash_u64, g_int64_equal, g_free, (GDestroyNotify)ini_free),
-    };
+    Owner *owner = owner_new();
+    StoredSettings *stored = owner_alloc(owner, StoredSettings, 1);
+    stored->owner = owner;
+    stored->layers = owner_take_with(owner, layers, (GDestroyNotify)layers_free);
+    stored->values = owner_take_with(owner, database_values(samples->db), (GDestroyNotify)stored_values_free);
+    stored->variants = owner_take(owner, g_hash_table_new(g_str_hash, g_str_equal));
+    stored->spellings = owner_take(owner, index_spellings(layers->axes));
+    stored->rows = owner_take(owner, g_hash_table_new_full(hash_u64, g_int64_equal, g_free, (GDestroyNotify)ini_free));
+    stored->cache = owner_take(owner, g_hash_table_new_full(g_str_hash, g_str_equal, g_free, (GDestroyNotify)ini_free));
     for (guint v = 0; layers->variants[v]; v++)
         g_hash_table_insert(stored->variants, layers->variants[v], GUINT_TO_POINTER(v));
     samples->settings = stored;
@@ -92,16 +93,9 @@ void settings_load(Samples *samples, char *const *overrides)
 
 void settings_unload(Samples *samples)
 {
-    g_autofree StoredSettings *stored = g_steal_pointer(&samples->settings);
-    if (!stored)
-        return;
-
-    g_hash_table_unref(stored->cache);
-    g_hash_table_unref(stored->rows);
-    g_hash_table_unref(stored->spellings);
-    g_hash_table_unref(stored->variants);
-    stored_values_free(stored->values);
-    layers_free(stored->layers);
+    StoredSettings *stored = g_steal_pointer(&samples->settings);
+    if (stored)
+        owner_free(stored->owner);
 }
 
 /* ---- one variant at one sweep point ---- */
