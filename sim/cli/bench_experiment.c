@@ -117,7 +117,7 @@ static bool measure(uint32_t nodes, uint32_t replications, unsigned workers, boo
 {
     g_autofree char *text = g_strdup_printf(SCENARIO, replications, nodes);
     g_autoptr(Plan) plan = plan_parse(text, strlen(text), "experiment.ini", NULL, error);
-    char *directory = plan ? temporary_directory_new(error) : NULL;
+    g_autoptr(TemporaryDirectory) directory = plan ? temporary_directory_new(error) : NULL;
     if (!directory)
         return false;
 
@@ -128,7 +128,6 @@ static bool measure(uint32_t nodes, uint32_t replications, unsigned workers, boo
     bool done = (!replays || record(plan, error)) && run_command(&experiment, effort, error);
 
     g_clear_pointer(&recorded, g_hash_table_unref);
-    temporary_directory_free(directory);
     return done;
 }
 

@@ -37,17 +37,14 @@ static Plan *plan_at(const BenchTask *task, const char *path, GError **error)
 static Plan *plan_of(const BenchTask *task, GError **error)
 {
     if (!task->load->files) return plan_at(task, "bench.ini", error);
-    char *directory = temporary_directory_new(error);
+    g_autoptr(TemporaryDirectory) directory = temporary_directory_new(error);
     if (!directory) return NULL;
-    bool good = true;
-    for (const BenchFile *file = task->load->files; good && file->name; file++) {
+    for (const BenchFile *file = task->load->files; file->name; file++) {
         g_autofree char *path = g_build_filename(directory, file->name, NULL);
-        good = file_write(path, file->text, -1, error);
+        if (!file_write(path, file->text, -1, error)) return NULL;
     }
     g_autofree char *path = g_build_filename(directory, "bench.ini", NULL);
-    Plan *plan = good ? plan_at(task, path, error) : NULL;
-    temporary_directory_free(directory);
-    return plan;
+    return plan_at(task, path, error);
 }
 
 uint64_t bench_estimate(const BenchTask *task)

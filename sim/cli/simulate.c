@@ -120,12 +120,10 @@ bool simulate_replace_auto(Plan *plan, const Experiment *experiment, const char 
 {
     uint32_t count = replications_are_auto(plan) ? stored_replications(results, plan) : plan->replications;
     if (!count) {
-        char *directory = temporary_directory_new(error);
-        bool has_run = directory && run_first_replications(*experiment, directory, error);
-        count = has_run ? stored_replications(directory, plan) : 0;
-        temporary_directory_free(directory);
-        if (!has_run)
+        g_autoptr(TemporaryDirectory) directory = temporary_directory_new(error);
+        if (!directory || !run_first_replications(*experiment, directory, error))
             return false;
+        count = stored_replications(directory, plan);
     }
 
     replications_replace_auto(plan, MAX(count, plan->replications));

@@ -103,11 +103,7 @@ bool why_messaging(const MessagingQuestion *question, GError **error)
     if (question->stored && account_is_recorded(question->stored))
         return answer(question, question->stored, error);
 
-    char *directory = temporary_directory_new(error);
-    Samples *samples = directory ? simulate(question, directory, error) : NULL;
-    bool done = samples && answer(question, samples, error);
-
-    g_clear_pointer(&samples, samples_free);
-    temporary_directory_free(directory);
-    return done;
+    g_autoptr(TemporaryDirectory) directory = temporary_directory_new(error);
+    g_autoptr(Samples) samples = directory ? simulate(question, directory, error) : NULL;
+    return samples && answer(question, samples, error);
 }

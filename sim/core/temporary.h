@@ -8,3 +8,7 @@ char *temporary_directory_new(GError **error);
 
 /* Removes it with its content, and frees the path.  Accepts NULL. */
 void temporary_directory_free(char *path);
+
+/* The path in a g_autoptr(TemporaryDirectory) is removed when the variable ends. */
+typedef char TemporaryDirectory;
+G_DEFINE_AUTOPTR_CLEANUP_FUNC(TemporaryDirectory, temporary_directory_free)

@@ -205,7 +205,7 @@ static bool draw(const PlotSheet *sheet, const char *style, const char *image, T
                  GError **error)
 {
     if (sheet->svg && g_str_has_suffix(image, ".svg")) return save(to, name, OUTPUT_DRAWING, sheet->svg, -1, error);
-    char *work = plot_gnuplot_ready(error) ? temporary_directory_new(error) : NULL;
+    g_autoptr(TemporaryDirectory) work = plot_gnuplot_ready(error) ? temporary_directory_new(error) : NULL;
     if (!work) return false;
     bool done = save_drawable(sheet, style, work, image, error) && run(sheet, work, image, error) &&
                 publish(sheet, work, image, to, name, error) && publish_frames(sheet, work, image, to, error);
@@ -213,7 +213,6 @@ static bool draw(const PlotSheet *sheet, const char *style, const char *image, T
         g_autofree char *included = g_strdup_printf("%.*s.pdf", (int)strlen(image) - 4, image);
         done = publish(sheet, work, included, to, included, error);
     }
-    temporary_directory_free(work);
     return done;
 }
 

@@ -77,12 +77,9 @@ char *live_talk_look(const LiveWorld *world, GError **error)
 {
     g_autofree char *text = live_talk_text(world);
     g_autoptr(Plan) plan = plan_parse(text, strlen(text), world->path, NULL, error);
-    char *directory = plan ? temporary_directory_new(error) : NULL;
+    g_autoptr(TemporaryDirectory) directory = plan ? temporary_directory_new(error) : NULL;
     if (!directory) return NULL;
     const Experiment experiment = { .plan = plan, .directory = directory, .workers = 1 };
-    Outcome outcome = { 0 };
-    char *json = experiment_run(&experiment, &outcome, error) ? live_answer_talk(world, plan, directory, error) : NULL;
-    outcome_clear(&outcome);
-    temporary_directory_free(directory);
-    return json;
+    g_auto(Outcome) outcome = { 0 };
+    return experiment_run(&experiment, &outcome, error) ? live_answer_talk(world, plan, directory, error) : NULL;
 }
