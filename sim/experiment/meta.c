@@ -37,13 +37,11 @@ bool meta_set(sqlite3 *db, const char *path, const char *key, const char *value,
     if (value && paths_are_in(key) && !g_str_equal(path, IN_MEMORY))
         value = relative = paths_relative(value, path);
 
-    char *sql = value ? sqlite3_mprintf("INSERT INTO meta(key, value) VALUES(%Q, %Q) "
-                                        "ON CONFLICT(key) DO UPDATE SET value = excluded.value",
-                                        key, value)
-                      : sqlite3_mprintf("DELETE FROM meta WHERE key = %Q", key);
-    bool done = database_exec(db, path, sql, error);
-    sqlite3_free(sql);
-    return done;
+    g_autoptr(SqlText) sql = value ? sqlite3_mprintf("INSERT INTO meta(key, value) VALUES(%Q, %Q) "
+                                                     "ON CONFLICT(key) DO UPDATE SET value = excluded.value",
+                                                     key, value)
+                                   : sqlite3_mprintf("DELETE FROM meta WHERE key = %Q", key);
+    return database_exec(db, path, sql, error);
 }
 
 bool meta_write(sqlite3 *db, const char *path, const Plan *plan, const char *overrides, GError **error)

@@ -29,10 +29,9 @@ static const char *key_column(const char *table)
 static GHashTable *keys_with_values(sqlite3 *db, const Addition *column)
 {
     GHashTable *keys = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
-    char *sql = sqlite3_mprintf("SELECT DISTINCT %s FROM main.%s WHERE \"%w\" NOT NULL", key_column(column->table),
-                                column->table, column->name);
+    g_autoptr(SqlText) sql = sqlite3_mprintf("SELECT DISTINCT %s FROM main.%s WHERE \"%w\" NOT NULL",
+                                             key_column(column->table), column->table, column->name);
     g_autoptr(sqlite3_stmt) row = sql_prepare(db, sql);
-    sqlite3_free(sql);
 
     while (sql_next(row)) {
         const char *key = (const char *)sqlite3_column_text(row, 0);

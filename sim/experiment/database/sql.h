@@ -17,6 +17,9 @@
 G_DEFINE_AUTOPTR_CLEANUP_FUNC(sqlite3, sqlite3_close)
 G_DEFINE_AUTOPTR_CLEANUP_FUNC(sqlite3_stmt, sqlite3_finalize)
 
+typedef char SqlText; /* from sqlite3_mprintf() */
+G_DEFINE_AUTOPTR_CLEANUP_FUNC(SqlText, sqlite3_free)
+
 /* The path with which SQLite opens a database that has no file. */
 #define IN_MEMORY ":memory:"
 

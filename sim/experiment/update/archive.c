@@ -169,13 +169,12 @@ static bool has_all_rows(const Archive *archive, const char *directory)
     g_autoptr(sqlite3) db = twin ? archive_open(archive->unfinished) : NULL;
     g_autofree char *file = database_path(directory);
     g_autofree char *uri = database_uri(file, "mode=ro&immutable=1");
-    char *attach = sqlite3_mprintf("ATTACH %Q AS twin", uri);
+    g_autoptr(SqlText) attach = sqlite3_mprintf("ATTACH %Q AS twin", uri);
 
     bool has_all = db && upgrade_is_done(db) && !additions_exist(db) && database_exec(db, file, attach, NULL);
     for (const char *const *table = schema_tables; has_all && *table; table++)
         has_all = twin_has_rows(db, *table) || (g_str_equal(*table, "metric") && twin_has_metrics(db));
 
-    sqlite3_free(attach);
     sql_forget();
     return has_all;
 }

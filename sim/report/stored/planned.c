@@ -19,11 +19,9 @@ static char *overrides_of(const Plan *plan)
 
 static bool add_pending_run(sqlite3 *db, const char *variant, const char *point, GError **error)
 {
-    char *sql = sqlite3_mprintf(
+    g_autoptr(SqlText) sql = sqlite3_mprintf(
         "INSERT INTO run(variant, point, replication, seed, status) VALUES(%Q, %Q, 0, 0, 'pending')", variant, point);
-    bool done = database_exec(db, IN_MEMORY, sql, error);
-    sqlite3_free(sql);
-    return done;
+    return database_exec(db, IN_MEMORY, sql, error);
 }
 
 static bool write_plan(sqlite3 *db, const Plan *plan, uint32_t point, GError **error)
