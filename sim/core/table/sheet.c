@@ -198,13 +198,14 @@ static void keep_all(Sheet *table)
 
 static void sheet_init(Sheet *table, Text *text)
 {
+    Owner *owner = table->owner = owner_new();
     table->text = text;
-    table->notes = g_string_new(NULL);
-    table->roles = g_string_new(NULL);
-    table->role_titles = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free);
-    table->cells = g_array_new(FALSE, FALSE, sizeof(guint32));
-    table->written = g_array_new(FALSE, FALSE, sizeof(SheetRow));
-    table->kept = g_array_new(FALSE, FALSE, sizeof(SheetRow));
+    table->notes = owner_string(owner, NULL);
+    table->roles = owner_string(owner, NULL);
+    table->role_titles = owner_take(owner, g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free));
+    table->cells = owner_array(owner, guint32);
+    table->written = owner_array(owner, SheetRow);
+    table->kept = owner_array(owner, SheetRow);
 }
 
 /* Copies the cells into the text of the table.  Cells with the same address, such as defaults, share one copy. */
@@ -352,14 +353,7 @@ bool sheet_restore_square(Sheet *table, int extra)
 
 void sheet_clear(Sheet *table)
 {
-    if (table->cells) {
-        g_string_free(table->notes, TRUE);
-        g_string_free(table->roles, TRUE);
-        g_hash_table_unref(table->role_titles);
-        g_array_unref(table->cells);
-        g_array_unref(table->written);
-        g_array_unref(table->kept);
-    }
+    owner_free(table->owner);
     g_clear_pointer(&table->document, json_node_unref);
     g_free(table->notations);
     g_strfreev(table->titles);

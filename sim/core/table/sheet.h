@@ -16,6 +16,7 @@
  * Errors have the form "FILE:LINE: cause; remedy".
  */
 #pragma once
+#include "core/owner.h"
 #include "core/table/source.h"
 #include "core/table/titles.h"
 #include "core/text.h"
@@ -60,6 +61,7 @@ typedef struct {
         double size;
     } last;          /* the unit of the last quantity */
     char date_order; /* how 01/02/2024 is read; 0: not yet decided */
+    Owner *owner;    /* of the strings and arrays that every table has */
 } Sheet;
 
 /* Reads a file, or the rest of a text, which it changes and does not own.  `least` is the number of columns that the
