@@ -19,6 +19,10 @@ enum {
     ROUNDS = 500, ROUNDS_LARGE = 30,
 };
 
+G_DEFINE_AUTOPTR_CLEANUP_FUNC(gsl_matrix, gsl_matrix_free)
+G_DEFINE_AUTOPTR_CLEANUP_FUNC(gsl_vector, gsl_vector_free)
+G_DEFINE_AUTOPTR_CLEANUP_FUNC(gsl_eigen_symmv_workspace, gsl_eigen_symmv_free)
+
 /* Returns the number of levels of a tree with root 0; 0 if the graph is not a tree. */
 static uint32_t tree_levels(const Graph *graph)
 {
@@ -82,10 +86,10 @@ static void center(gsl_matrix *matrix, const bool *counts)
 static void unfold(const Graph *graph, uint64_t seed, igraph_matrix_t *places)
 {
     g_autofree bool *reached = g_new0(bool, graph->nodes);
-    gsl_matrix *distances = pivot_distances(graph, reached);
-    gsl_matrix *product = gsl_matrix_alloc(PIVOTS, PIVOTS), *axes = gsl_matrix_alloc(PIVOTS, PIVOTS);
-    gsl_vector *values = gsl_vector_alloc(PIVOTS), *along = gsl_vector_alloc(graph->nodes);
-    gsl_eigen_symmv_workspace *work = gsl_eigen_symmv_alloc(PIVOTS);
+    g_autoptr(gsl_matrix) distances = pivot_distances(graph, reached);
+    g_autoptr(gsl_matrix) product = gsl_matrix_alloc(PIVOTS, PIVOTS), axes = gsl_matrix_alloc(PIVOTS, PIVOTS);
+    g_autoptr(gsl_vector) values = gsl_vector_alloc(PIVOTS), along = gsl_vector_alloc(graph->nodes);
+    g_autoptr(gsl_eigen_symmv_workspace) work = gsl_eigen_symmv_alloc(PIVOTS);
     center(distances, reached);
     gsl_blas_dgemm(CblasNoTrans, CblasTrans, 1, distances, distances, 0, product);
     gsl_eigen_symmv(product, values, axes, work);
@@ -101,12 +105,6 @@ static void unfold(const Graph *graph, uint64_t seed, igraph_matrix_t *places)
             MATRIX(*places, v, axis) = share * sqrt(graph->nodes);
         }
     }
-    gsl_eigen_symmv_free(work);
-    gsl_vector_free(along);
-    gsl_vector_free(values);
-    gsl_matrix_free(axes);
-    gsl_matrix_free(product);
-    gsl_matrix_free(distances);
 }
 
 /* A round of forces between all pairs costs nodes^2.  So larger graphs are unfolded first and get fewer rounds, and in

@@ -36,7 +36,7 @@ Draft *draft_new(Text *text, GError **error)
     draft->details = owner_take(owner, g_ptr_array_new_with_free_func(column_free));
     draft->lines = owner_array(owner, unsigned);
     draft->strings = g_string_chunk_new(4096);
-    draft->notes = g_string_new(NULL);
+    draft->notes = owner_string(owner, NULL);
     return draft;
 }
 
@@ -45,7 +45,6 @@ void draft_free(Draft *draft)
     owner_free(draft->owner);
     edges_clear(&draft->links);
     if (draft->strings) g_string_chunk_free(draft->strings);
-    g_string_free(draft->notes, TRUE);
     g_free(draft);
 }
 
