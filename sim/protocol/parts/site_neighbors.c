@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "protocol/parts/site_neighbors.h"
 
+#include "core/owner.h"
 #include "protocol/built_in.h"
 #include "protocol/parts/sample.h"
 #include "protocol/parts/star.h"
@@ -26,6 +27,7 @@ struct SiteIndex {
     uint32_t *first;    /* for each site, and one more: where it begins in `ranks` */
     uint32_t *position; /* for each node: where it is in `ranks` */
     uint32_t size;      /* of `ranks` */
+    Owner *owner;       /* of the index and its arrays */
 };
 
 static SiteGroup group_of(const SiteIndex *index, NodeId node, NodeId neighbor)
@@ -38,8 +40,8 @@ static SiteGroup group_of(const SiteIndex *index, NodeId node, NodeId neighbor)
 static void graph_index(SiteIndex *index, const Topology *overlay)
 {
     const Graph *graph = overlay->graph;
-    index->sorted = g_new(uint32_t, (size_t)graph->first[graph->nodes] + 1);
-    index->groups = g_new0(Groups, graph->nodes);
+    index->sorted = owner_alloc(index->owner, uint32_t, (size_t)graph->first[graph->nodes] + 1);
+    index->groups = owner_alloc(index->owner, Groups, graph->nodes);
 
     for (NodeId v = 0; v < graph->nodes; v++) {
         uint32_t first = graph->first[v];
@@ -59,15 +61,15 @@ static void graph_index(SiteIndex *index, const Topology *overlay)
 /* A counting sort. */
 static void complete_index(SiteIndex *index, const ProtocolScope *scope, const ScopeSites *sites)
 {
-    index->first = g_new0(uint32_t, (size_t)sites->count + 1);
+    index->first = owner_alloc(index->owner, uint32_t, (size_t)sites->count + 1);
     for (NodeId v = 0; v < sites->nodes; v++)
         index->first[sites->site_of[v] + 1] += scope_takes_part(scope, v);
     for (uint32_t site = 0; site < sites->count; site++)
         index->first[site + 1] += index->first[site];
 
     g_autofree uint32_t *next = g_memdup2(index->first, sites->count * sizeof *next);
-    index->ranks = g_new(uint32_t, sites->nodes);
-    index->position = g_new0(uint32_t, sites->nodes);
+    index->ranks = owner_alloc(index->owner, uint32_t, sites->nodes);
+    index->position = owner_alloc(index->owner, uint32_t, sites->nodes);
     for (NodeId v = 0; v < sites->nodes; v++) {
         if (!scope_takes_part(scope, v))
             continue;
@@ -82,7 +84,9 @@ SiteIndex *site_index_new(const ProtocolScope *scope)
     if (!sites.count)
         return NULL;
 
-    SiteIndex *index = g_new0(SiteIndex, 1);
+    Owner *owner = owner_new();
+    SiteIndex *index = owner_alloc(owner, SiteIndex, 1);
+    index->owner = owner;
     index->site_of = sites.site_of;
     if (scope->overlay->graph)
         graph_index(index, scope->overlay);
@@ -93,15 +97,8 @@ SiteIndex *site_index_new(const ProtocolScope *scope)
 
 void site_index_free(SiteIndex *index)
 {
-    if (!index)
-        return;
-
-    g_free(index->sorted);
-    g_free(index->groups);
-    g_free(index->ranks);
-    g_free(index->first);
-    g_free(index->position);
-    g_free(index);
+    if (index)
+        owner_free(index->owner);
 }
 
 /* ---- the neighbors of a node ---- */
