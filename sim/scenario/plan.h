@@ -80,7 +80,7 @@ typedef struct Plan {
     Faults *faults;             /* has no errors, but the warnings as data (core/warning.h, core/fault.h) */
     char **warnings;            /* their texts, by line; the last element is NULL */
     bool wants_connections;     /* transport_is_shared() of defaults/transport.h */
-    Owner *owner; /* of the members that live as long as the struct */
+    Owner *owner;               /* of the plan, and of most of its texts and arrays */
 } Plan;
 
 /* Reads and checks the file.  `overrides` contains the texts of --set, such as "section.key=value", and

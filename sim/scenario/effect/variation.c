@@ -151,10 +151,11 @@ static Variation *variation_of(VariationBuilder *builder, const Key *key, const 
     if (variation)
         return variation;
 
-    variation = g_new0(Variation, 1);
-    *variation = (Variation){ .key = g_steal_pointer(&path),
-                              .how = g_strdup(how),
-                              .of = g_new0(VariedScenario, builder->all->plan->variant_count) };
+    Owner *owner = builder->all->owner;
+    variation = owner_alloc(owner, Variation, 1);
+    variation->key = owner_take(owner, g_steal_pointer(&path));
+    variation->how = owner_take(owner, g_strdup(how));
+    variation->of = owner_alloc(owner, VariedScenario, builder->all->plan->variant_count);
     g_hash_table_insert(builder->known, g_steal_pointer(&id), variation);
     g_ptr_array_add(builder->all->list, variation);
     return variation;
@@ -168,7 +169,7 @@ static Variation *propose(VariationBuilder *builder, const Key *key, const char 
         return variation;
 
     variation->assumption |= key_is(key->param, KEY_ASSUMPTION);
-    variation->of[key->variant] = (VariedScenario){ .from = g_strdup(from),
+    variation->of[key->variant] = (VariedScenario){ .from = owner_take(builder->all->owner, g_strdup(from)),
                                                     .to = g_strdup(to),
                                                     .written = section_entry(key->section, key->name) != NULL };
     g_array_append_val(builder->proposals, ((Proposal){ *key, variation }));
@@ -402,8 +403,9 @@ static void build_scenario(VariationBuilder *builder, const Proposal *proposal)
 
 Variations *variations_new(const Plan *plan, uint32_t point, GError **error)
 {
-    g_autoptr(Variations) all = g_new(Variations, 1);
-    *all = (Variations){ plan, g_ptr_array_new() };
+    Owner *owner = owner_new();
+    g_autoptr(Variations) all = owner_alloc(owner, Variations, 1);
+    *all = (Variations){ plan, owner_pointers(owner), owner };
     g_autoptr(GPtrArray) settings = g_ptr_array_new_with_free_func((GDestroyNotify)ini_free);
     g_autoptr(GHashTable) known = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
     g_autoptr(GArray) proposals = g_array_new(FALSE, FALSE, sizeof(Proposal));
@@ -435,16 +437,9 @@ void variations_free(Variations *variations)
              varied++) {
             g_clear_pointer(&varied->scenario, scenario_free);
             g_free(varied->stretched);
-            g_free(varied->from);
             g_free(varied->to);
         }
-
-        g_free(variation->of);
-        g_free(variation->key);
-        g_free(variation->how);
         g_free(variation->obstacle);
-        g_free(variation);
     }
-    g_ptr_array_unref(variations->list);
-    g_free(variations);
+    owner_free(variations->owner);
 }

@@ -4,6 +4,7 @@
  * A quantity is halved and doubled, a switch is flipped, a choice gets its other values.  The facts beside a key
  * (core/facts.h) say if it is left alone, and which value to try if it is 0, off or unlimited. */
 #pragma once
+#include "core/owner.h"
 #include "scenario/edit.h"
 
 enum { VARIATIONS_MOST = 5000 }; /* limit for the changes of all variants together */
@@ -31,6 +32,7 @@ typedef struct {
 typedef struct {
     const Plan *plan;
     GPtrArray *list; /* array of Variation *, in the order of the sections and their keys */
+    Owner *owner;    /* of the variations, and of what is never replaced in them */
 } Variations;
 
 /* Makes the variations of all variants at one sweep point.  It skips swept keys.  If there are too many, returns NULL
