@@ -3,6 +3,7 @@
 #pragma once
 #include <math.h>
 
+#include "core/owner.h"
 #include "report/format/json.h"
 #include "analysis/replay.h"
 #include "web/live/live_world.h"
@@ -70,6 +71,7 @@ struct LiveWorld {
     size_t chart_bytes;         /* their total length */
     char *replay;               /* the last message on the state of the replay, or NULL */
     gint64 replay_time;         /* when it arrived: monotonic time, us */
+    Owner *owner;               /* of the members that are never replaced */
 };
 
 /* The number by which the scenario refers to a node. */

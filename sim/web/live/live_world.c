@@ -609,11 +609,11 @@ static bool prepare_publications(LiveWorld *world, const Plan *original, GError 
     if (results) live_groups_fix(world, plan, results);
     set_start(world, plan);
 
-    world->own_text = live_text_with(world->text, NULL, NULL);
+    world->own_text = owner_take_with(world->owner, live_text_with(world->text, NULL, NULL), (GDestroyNotify)ini_free);
     world->own_added = world->added;
     live_menus_make(world, plan);
 
-    world->order = g_new(NodeId, world->nodes);
+    world->order = owner_alloc(world->owner, NodeId, world->nodes);
     for (uint32_t i = 0; i < world->nodes; i++) world->order[i] = i;
     Random random = random_stream(world->seed, "live/order", 0);
     random_shuffle(&random, world->order, world->nodes);
@@ -626,20 +626,22 @@ LiveWorld *live_world_open(const char *path, GError **error)
                                 : plan_parse(tree_and_mesh, strlen(tree_and_mesh), "live.ini", NULL, error);
     if (!plan) return NULL;
     bool has_models = plan->has_models && !plan->scenarios[0]->workloads->len;
+    Owner *owner = owner_new();
     LiveWorld *world = g_new0(LiveWorld, 1);
     *world = (LiveWorld){ .text = live_text_with(plan->layers->file, NULL, NULL),
-                          .path = g_strdup(has_models ? plan->path : path ? path : "live.ini"),
-                          .title = g_strdup(plan->title),
+                          .path = owner_take(owner, g_strdup(has_models ? plan->path : path ? path : "live.ini")),
+                          .title = owner_take(owner, g_strdup(plan->title)),
                           .nodes = plan->scenarios[0]->nodes,
                           .source = source_of(plan->scenarios[0]),
                           .is_built_in = !path,
                           .has_models = has_models,
                           .seed = plan->seed,
                           .start = 2 * SIM_S,
-                          .menus = g_array_new(FALSE, FALSE, sizeof(LiveMenu)),
-                          .dots = g_ptr_array_new_with_free_func(g_free),
-                          .failures = g_array_new(FALSE, FALSE, sizeof(LiveFailure)) };
-    if (names_numbers(scenario_names(plan->scenarios[0]))) world->numbers = g_new(uint64_t, world->nodes);
+                          .owner = owner,
+                          .menus = owner_array(owner, LiveMenu),
+                          .dots = owner_pointers_with(owner, g_free),
+                          .failures = owner_array(owner, LiveFailure) };
+    if (names_numbers(scenario_names(plan->scenarios[0]))) world->numbers = owner_alloc(owner, uint64_t, world->nodes);
     for (NodeId v = 0; world->numbers && v < world->nodes; v++)
         world->numbers[v] = scenario_node_number(plan->scenarios[0], v);
     world->left_out = live_text_reduce(world->text, has_models);
@@ -656,15 +658,8 @@ void live_world_free(LiveWorld *world)
 {
     if (!world) return;
     ini_free(world->text);
-    g_clear_pointer(&world->own_text, ini_free);
-    g_array_unref(world->menus);
-    g_array_unref(world->failures);
-    g_ptr_array_unref(world->dots);
     g_free(world->replay);
-    g_free(world->order);
-    g_free(world->numbers);
-    g_free(world->title);
     g_free(world->left_out);
-    g_free(world->path);
+    owner_free(world->owner);
     g_free(world);
 }
