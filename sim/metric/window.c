@@ -59,7 +59,8 @@ METRIC_TEXTS(names, { "latency_worst_p99_ms", METRIC_TAIL, TAIL_P99 },
 METRIC_CASES(names, { "latency_worst_p99_ms", "delivery_ratio_worst", 0.99, CAVEAT },
              { "latency_worst_mean_ms", "delivery_ratio_worst", 0.9, CAVEAT })
 
-METRIC_FACTS(names, { RATIOS, METRIC_OF_TRIALS }, { RATIOS, METRIC_OF_RECEIVERS })
+METRIC_FACTS(names, { RATIOS, METRIC_OF_TRIALS }, { RATIOS, METRIC_OF_RECEIVERS },
+             { "arrival_ratio_worst", METRIC_NEEDS_DEADLINE })
 
 /* If no receiver is left, only the windows before the failure have some, so the crash of all would look best. */
 static void report_window(Report *out, const char *name, const WorstWindows *worst, const WindowReach *window)

@@ -15,7 +15,7 @@
 #include "scenario/own/own.h"
 #include "scenario/sets/sets.h"
 
-extern const Metric metric_delivery, metric_guarantees, metric_shape;
+extern const Metric metric_guarantees, metric_shape;
 
 /* `when` is the value of the key `stretch` or `stress`. */
 static bool is_recorded(const Scenario *scenario, int when)
@@ -127,13 +127,12 @@ static char *unknown_part_error(const Plan *plan, const char *metric)
     return g_strdup_printf("unknown %s '%s' in '%s'%s", words[0], words[1], metric, hint);
 }
 
-/* Returns the needs of a metric if they begin with that of late_ratio, a deadline; else NULL. */
+/* Returns what a metric needs if that includes a deadline; else NULL. */
 static const char *needed_deadline(const char *name)
 {
     g_autofree char *plain = g_strndup(name, strcspn(name, "["));
-    const char *deadline = metric_text(metric_in_table(metric_delivery.names, "late_ratio"), METRIC_NEEDS);
-    const char *needs = metric_text(metric_find(plain), METRIC_NEEDS);
-    return needs && g_str_has_prefix(needs, deadline) ? needs : NULL;
+    const MetricName *metric = metric_find(plain);
+    return metric_is(metric, METRIC_NEEDS_DEADLINE) ? metric_text(metric, METRIC_NEEDS) : NULL;
 }
 
 static void check_entry(const Plan *plan, const Section *section, const Entry *entry, const Measured *measured,
