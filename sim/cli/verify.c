@@ -9,6 +9,7 @@
 #include "core/duration.h"
 #include "core/error_pass.h"
 #include "core/line_map.h"
+#include "core/strv.h"
 #include "experiment/settings.h"
 #include "experiment/version.h"
 #include "experiment/workers/budget.h"
@@ -175,10 +176,8 @@ static void replace_auto(char **overrides)
 {
     for (char **line = overrides; *line; line++)
         if (settings_override_key((const char *const[]){ *line, NULL }, "replications") &&
-            g_regex_match_simple("=\\s*auto\\s*$", *line, G_REGEX_CASELESS, 0)) {
-            g_free(*line);
-            *line = g_strdup(USUAL_RUNS);
-        }
+            g_regex_match_simple("=\\s*auto\\s*$", *line, G_REGEX_CASELESS, 0))
+            string_reset(line, g_strdup(USUAL_RUNS));
 }
 
 static bool run(char **arguments, GError **error)

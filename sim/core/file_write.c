@@ -13,6 +13,7 @@
 
 #include "core/excerpt.h"
 #include "core/path.h"
+#include "core/strv.h"
 
 typedef struct {
     FilePrinter *printer;
@@ -218,8 +219,7 @@ static int named_descriptor(const char *path)
         if (path_is_same_file(directory, "/proc/self/fd"))
             return (int)strtol(name, NULL, 10);
 
-        g_free(step);
-        step = path_absolute(target, directory);
+        string_reset(&step, path_absolute(target, directory));
     }
     return -1;
 }

@@ -1,7 +1,15 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* What GLib 2.68 lacks for arrays of strings. */
+/* What GLib 2.68 lacks for strings and arrays of strings. */
 #pragma once
 #include <glib.h>
+
+/* Puts `text` in the place of an allocated string or NULL, and frees that.  Takes over `text`, which may be made from
+ * the old string. */
+static inline void string_reset(char **place, char *text)
+{
+    g_free(*place);
+    *place = text;
+}
 
 /* Appends copies of the strings, which end with NULL. */
 static inline void strv_builder_add_all(GStrvBuilder *builder, char *const *strings)

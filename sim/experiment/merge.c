@@ -7,6 +7,7 @@
 
 #include "core/error.h"
 #include "core/file_write.h"
+#include "core/strv.h"
 #include "experiment/database/directory_lock.h"
 #include "experiment/database/inventory.h"
 #include "experiment/database/paths.h"
@@ -35,10 +36,8 @@ static char **origin_read(const char *source, GError **error)
     while (known < FACTS && (origin[known] = known == VERSION ? database_version(db) : database_meta(db, keys[known])))
         known++;
     g_autofree char *named = database_meta(db, META_TEXT_INPUTS);
-    if (named && known == FACTS) {
-        g_autofree char *others = origin[INPUTS];
-        origin[INPUTS] = g_strjoin("\n", others, named, NULL);
-    }
+    if (named && known == FACTS)
+        string_reset(&origin[INPUTS], g_strjoin("\n", origin[INPUTS], named, NULL));
     g_autofree char *scenario = database_meta(db, "path");
     if (scenario && known == FACTS) outputs_protect_scenario(scenario, origin[INPUTS]);
     if (known >= INPUTS) return g_steal_pointer(&origin);

@@ -63,8 +63,7 @@ static void name_namesakes(char **labels, char **metrics)
         if (equal == 1)
             continue;
 
-        g_free(labels[i]);
-        labels[i] = g_strjoin(", ", plain[i], metrics[i], NULL);
+        string_reset(&labels[i], g_strjoin(", ", plain[i], metrics[i], NULL));
     }
 }
 
@@ -114,8 +113,7 @@ char **plot_metric_names(const Samples *samples, const PlotAsk *ask, char **metr
     if (has_subject)
         return has_rests ? g_steal_pointer(&rests) : g_steal_pointer(&labels);
 
-    g_free(*subject);
-    *subject = ask->y_axis.is_complement ? take_common_start(labels, "misses") : g_steal_pointer(&list);
+    string_reset(subject, ask->y_axis.is_complement ? take_common_start(labels, "misses") : g_steal_pointer(&list));
     return g_steal_pointer(&labels);
 }
 

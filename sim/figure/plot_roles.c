@@ -2,6 +2,7 @@
 #include "figure/plot_roles.h"
 #include "core/compare.h"
 #include "core/each.h"
+#include "core/strv.h"
 #include "failure/targets.h"
 #include "report/stored/sweep_domains.h"
 #include "report/stored/sweep_scope.h"
@@ -294,8 +295,7 @@ static void let_metrics_follow_variants(RoleAssignment *assignment)
         return;
 
     assignment->of_metrics = ROLE_FOLLOWS;
-    g_free(roles->listed);
-    roles->listed = g_strdup(listed->str);
+    string_reset(&roles->listed, g_strdup(listed->str));
 }
 
 static void assign_defaults(RoleAssignment *assignment)

@@ -56,8 +56,7 @@ static void add_times(Canvas *canvas, const ChartPlan *plan, const DurationUnit 
         if (plan->y[i] - before < CHART_LEAD || g_strcmp0(text, shown) == 0) continue;
         canvas_text(canvas, plan->gutter - 8, plan->y[i] + 3.3, &font, text);
         before = plan->y[i];
-        g_free(shown);
-        shown = g_steal_pointer(&text);
+        string_reset(&shown, g_steal_pointer(&text));
     }
 }
 

@@ -2,6 +2,7 @@
 /* Reads the key `latency` of [network]: a network with arguments, such as matrix(FILE), or a distribution. */
 #include <string.h>
 
+#include "core/strv.h"
 #include "core/suggest.h"
 #include "core/value_hint.h"
 #include "scenario/defaults/supply.h"
@@ -21,8 +22,7 @@ static const Variant *latency_variant(const char *text, char **inner)
     if (variant && !*inner) *inner = g_strdup("");
     bool quantity = g_ascii_isdigit(*text) || strchr("+-.", *text);
     if (variant || !(name ? is_distribution(name) : quantity)) return variant;
-    g_free(*inner);
-    *inner = g_strdup(text);
+    string_reset(inner, g_strdup(text));
     return category_find(category, "distribution", NULL);
 }
 

@@ -7,6 +7,7 @@
 #include "core/arrivals.h"
 #include "core/declared.h"
 #include "core/spelling.h"
+#include "core/strv.h"
 #include "core/warning.h"
 #include "failure/link_cut.h"
 #include "scenario/normalize.h"
@@ -118,8 +119,7 @@ void list_fill_units(char **items, Unit unit)
             name = unit_spelled(numeral.rest, unit);
         if (*numeral.rest)
             continue;
-        g_autofree char *bare = items[i];
-        items[i] = g_strjoin(" ", bare, name, NULL);
+        string_reset(&items[i], g_strjoin(" ", items[i], name, NULL));
     }
 }
 
@@ -318,8 +318,7 @@ static char *normalize_network(const ValueContext *context, const char *text, co
         if (strcmp(value, old) == 0 && (!named || strcmp(g_strstrip(key), canonical) == 0))
             continue;
 
-        g_free(arguments[i]);
-        arguments[i] = named ? g_strdup_printf("%s = %s", canonical, value) : g_strdup(value);
+        string_reset(&arguments[i], named ? g_strdup_printf("%s = %s", canonical, value) : g_strdup(value));
     }
     return call_of(text, network->name, arguments);
 }

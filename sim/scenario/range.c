@@ -4,6 +4,8 @@
 #include <glib.h>
 #include <stdbool.h>
 
+#include "core/strv.h"
+
 /* Returns what follows the number with which `text` begins; NULL if it begins with none. */
 static const char *after_number(const char *text)
 {
@@ -28,8 +30,7 @@ char **range_ends(const char *text)
         if (would_reverse) /* "90 % .. 1" ends at 100 % */
             continue;
 
-        g_autofree char *bare = ends[i];
-        ends[i] = g_strconcat(bare, other, NULL);
+        string_reset(&ends[i], g_strconcat(ends[i], other, NULL));
     }
     return ends;
 }

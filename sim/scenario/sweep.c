@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "core/error.h"
+#include "core/strv.h"
 #include "core/units.h"
 
 enum { MOST_VALUES = 10000, MOST_DIGITS = 12, MOST_PLACES = 9, DOUBLE_DIGITS = 15 };
@@ -122,8 +123,7 @@ static void keep_shares(GPtrArray *values, const GMatchInfo *match)
     g_auto(GStrv) groups = g_match_info_fetch_all(match);
     char **last = (char **)&values->pdata[values->len - 1];
     if (strcmp(*last, "1") != 0 || !(strchr(groups[1], '.') || strchr(groups[2], '.') || strchr(groups[4], '.'))) return;
-    g_free(*last);
-    *last = g_strdup("1.0");
+    string_reset(last, g_strdup("1.0"));
 }
 
 char **sweep_values(const char *text, ParamType type, bool zipped, GError **error)

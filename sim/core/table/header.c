@@ -2,6 +2,7 @@
 /* Takes the header of a table: its titles, a row of units, and a column of row names that has no title. */
 #include <string.h>
 
+#include "core/strv.h"
 #include "core/table/split.h"
 
 enum { SAMPLE_ROWS = 20 }; /* rows from which the layout of the others is inferred */
@@ -133,8 +134,7 @@ static void take_units(Sheet *table)
         if (!unit)
             continue;
 
-        g_autofree char *title = table->titles[c];
-        table->titles[c] = g_strdup_printf("%s (%s)", title, unit);
+        string_reset(&table->titles[c], g_strdup_printf("%s (%s)", table->titles[c], unit));
         sheet_note(table, "line %u is read as the units of the columns", sheet_row(table, 0)->line);
     }
 

@@ -5,6 +5,7 @@
 
 #include "core/error.h"
 #include "core/spelling.h"
+#include "core/strv.h"
 #include "core/suggest.h"
 
 /* Removes the last ", key = value" from `inner` and stores it.  A path can have commas, so this starts at the end. */
@@ -46,8 +47,7 @@ void table_source_strip(char **text)
 {
     g_auto(TableSource) source = { 0 };
     table_source_parse(&source, *text);
-    g_free(*text);
-    *text = g_steal_pointer(&source.path);
+    string_reset(text, g_steal_pointer(&source.path));
 }
 
 const char *table_source_value(const TableSource *source, const char *key)

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "core/spelling.h"
+#include "core/strv.h"
 #include "core/suggest.h"
 #include "dataset/inventory/ansible.h"
 #include "dataset/inventory/host_range.h"
@@ -54,8 +55,7 @@ bool ansible_is_ini(const Text *text)
             continue;
         if (memchr(line, ':', title_length(line)))
             return true;
-        g_free(title);
-        title = g_strndup(line + 1, title_length(line));
+        string_reset(&title, g_strndup(line + 1, title_length(line)));
     }
 
     g_autofree char *host = g_strndup(line, strcspn(line, "\n" BLANKS));

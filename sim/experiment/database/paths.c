@@ -5,6 +5,7 @@
 #include <stdlib.h>
 
 #include "core/path.h"
+#include "core/strv.h"
 
 bool paths_are_in(const char *key)
 {
@@ -33,8 +34,7 @@ char *paths_relative(const char *lines, const char *file)
     g_auto(GStrv) paths = lines_split(lines);
     for (char **path = paths; *path && g_path_is_absolute(*path); path++) {
         g_autofree char *relative = path_relative(*path, base);
-        g_free(*path);
-        *path = g_strconcat(g_str_has_prefix(relative, "../") ? "" : "./", relative, NULL);
+        string_reset(path, g_strconcat(g_str_has_prefix(relative, "../") ? "" : "./", relative, NULL));
     }
     return g_strjoinv("\n", paths);
 }
@@ -43,9 +43,7 @@ char *paths_absolute(const char *lines, const char *file)
 {
     g_autofree char *base = base_of(file);
     g_auto(GStrv) paths = lines_split(lines);
-    for (char **path = paths; *path && **path == '.'; path++) {
-        g_autofree char *relative = *path;
-        *path = g_canonicalize_filename(relative, base);
-    }
+    for (char **path = paths; *path && **path == '.'; path++)
+        string_reset(path, g_canonicalize_filename(*path, base));
     return g_strjoinv("\n", paths);
 }

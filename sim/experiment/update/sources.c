@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "experiment/update/sources.h"
 
+#include "core/strv.h"
 #include "experiment/meta.h"
 #include "experiment/numbering.h"
 #include "experiment/outputs.h"
@@ -159,8 +160,7 @@ bool run_sources_copy(const RunSources *sources, const Plan *plan, const char *p
         if (!reusable_copy(source->runs, plan, file, db, path, error))
             return false;
 
-        g_autofree char *before = text_inputs;
-        text_inputs = text_inputs_join(before, source->text_inputs);
+        string_reset(&text_inputs, text_inputs_join(text_inputs, source->text_inputs));
     }
     return meta_set(db, path, META_TEXT_INPUTS, text_inputs, error);
 }

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "core/each.h"
+#include "core/strv.h"
 #include "figure/sequence/chart.h"
 
 #include <math.h>
@@ -136,8 +137,7 @@ static const char payload[] = "data";           /* text that the chart shows for
 void chart_set_packets(ChartRow *row, guint packets)
 {
     row->packets = packets;
-    g_free(row->text);
-    row->text = packets > 1 ? g_strdup_printf("%s ×%u", row->plain, packets) : g_strdup(row->plain);
+    string_reset(&row->text, packets > 1 ? g_strdup_printf("%s ×%u", row->plain, packets) : g_strdup(row->plain));
 }
 
 /* Adds the row of a packet.  Packets with the same label, times and lifelines share one arrow, such as "deliver ×3".  A

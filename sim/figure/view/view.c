@@ -5,6 +5,7 @@
 
 #include "core/intern.h"
 #include "core/metric_text.h"
+#include "core/strv.h"
 #include "figure/view/formulas.h"
 #include "report/stored/account.h"
 #include "report/stored/headline.h"
@@ -341,8 +342,7 @@ void view_label_rows(PlotRoles *roles, const char *label)
     if (!label || !*label || !*roles->by)
         return;
 
-    g_free(roles->by);
-    roles->by = g_strdup(label);
+    string_reset(&roles->by, g_strdup(label));
 }
 
 /* The label of a variant keeps its case. */

@@ -8,6 +8,7 @@
 #include "core/error.h"
 #include "core/file_write.h"
 #include "core/owner.h"
+#include "core/strv.h"
 #include "graph/format/entities.h"
 
 enum { COMPLETE_MOST = 20000 };
@@ -246,8 +247,7 @@ static void put_unique_label(Out *out, NodeId v)
 {
     char *label = out->topology->names ? clean(out->topology->names[v]) : g_strdup_printf("%u", v);
     while (g_hash_table_contains(out->labels, label)) {
-        g_autofree char *taken = label;
-        label = g_strdup_printf("%s (%u)", taken, v);
+        string_reset(&label, g_strdup_printf("%s (%u)", label, v));
         report(out->copy->changed, "a repeated name has the number of its node after it");
     }
     g_hash_table_add(out->labels, label);
@@ -370,10 +370,8 @@ static void choose_ids(Out *out)
 static const char *add_key(const Out *out, GPtrArray *keys, const char *name)
 {
     char *key = out->form->key ? out->form->key(name) : g_strdup(name);
-    while (g_ptr_array_find_with_equal_func(keys, key, g_str_equal, NULL)) {
-        g_autofree char *taken = key;
-        key = g_strconcat("other_", taken, NULL);
-    }
+    while (g_ptr_array_find_with_equal_func(keys, key, g_str_equal, NULL))
+        string_reset(&key, g_strconcat("other_", key, NULL));
 
     if (strcmp(key, name) != 0)
         g_ptr_array_add(out->copy->changed, g_strdup_printf("the column '%s' is called '%s'", name, key));

@@ -3,6 +3,8 @@
 
 #include <string.h>
 
+#include "core/strv.h"
+
 IpcMessage *ipc_message_empty(void)
 {
     IpcMessage *message = g_new0(IpcMessage, 1);
@@ -54,8 +56,7 @@ void ipc_message_header(IpcMessage *message, const char *key, const char *value)
 {
     for (unsigned i = 0; i < message->header_count; i++) {
         if (strcmp(message->headers[i].key, key) != 0) continue;
-        g_free(message->headers[i].value);
-        message->headers[i].value = g_strdup(value);
+        string_reset(&message->headers[i].value, g_strdup(value));
         return;
     }
     message->headers = g_renew(Header, message->headers, message->header_count + 1u);

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "core/each.h"
+#include "core/strv.h"
 #include "report/document/document_private.h"
 
 #include "core/formatted.h"
@@ -138,10 +139,8 @@ void document_code(Document *document, const char *lines)
     Block *code = add_block(document, BLOCK_CODE, "");
     code->lines = g_strsplit(trimmed, "\n", -1);
 
-    for (char **line = code->lines; *line; line++) {
-        g_autofree char *raw = *line;
-        *line = table_clean(g_strchomp(g_strdelimit(raw, "\t", ' ')));
-    }
+    for (char **line = code->lines; *line; line++)
+        string_reset(line, table_clean(g_strchomp(g_strdelimit(*line, "\t", ' '))));
 }
 
 void document_table(Document *document, const char *title, Table *table)
@@ -229,8 +228,7 @@ void document_fold_into_table(Document *document)
             g_ptr_array_remove_index(section->blocks, i);
     }
 
-    g_free(table->caption);
-    table->caption = g_string_free(caption, !caption->len);
+    string_reset(&table->caption, g_string_free(caption, !caption->len));
 }
 
 /* Removes the unmarked notes whose text is in the set, and adds the texts of the others to it. */

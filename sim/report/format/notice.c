@@ -4,6 +4,7 @@
 #include "core/each.h"
 #include "core/formatted.h"
 #include "core/intern.h"
+#include "core/strv.h"
 #include "report/format/layout.h"
 
 static void notice_free(gpointer data)
@@ -109,8 +110,7 @@ static void join_later_footnotes(GPtrArray *footnotes, guint index)
         if (!share_mark(first, later) || !have_same_columns(first, later))
             continue;
 
-        g_autofree char *beginning = first->text;
-        first->text = g_strjoin(" ", beginning, later->text, NULL);
+        string_reset(&first->text, g_strjoin(" ", first->text, later->text, NULL));
         g_ptr_array_remove_index(footnotes, i--);
     }
 }

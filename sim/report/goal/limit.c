@@ -7,6 +7,7 @@
 
 #include "core/declared.h"
 #include "core/metric_text.h"
+#include "core/strv.h"
 #include "report/judge/survivor_bias.h"
 #include "report/stored/look_up.h"
 #include "report/stored/planned.h"
@@ -207,10 +208,8 @@ void expectation_look_up(const Plan *plan, Samples *samples)
         g_autoptr(GArray) found = g_array_new(FALSE, FALSE, sizeof(guint));
         if (expectation_find_metrics(expect, samples, found) && found->len == 1) {
             const char *stored = samples_metric(samples, g_array_index(found, guint, 0));
-            if (!g_str_equal(stored, expect->metric)) {
-                g_free(expect->metric);
-                expect->metric = g_strdup(stored);
-            }
+            if (!g_str_equal(stored, expect->metric))
+                string_reset(&expect->metric, g_strdup(stored));
         }
     }
 }

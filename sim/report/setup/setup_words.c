@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "core/phrase.h"
+#include "core/strv.h"
 #include "protocol/extensible.h"
 #include "registry.h"
 #include "registry/plugins.h"
@@ -159,8 +160,7 @@ static char *network_argument(const Param *params, char **arguments, const char 
         if (is_named ? !g_str_equal(sides[0], key) : i != param - params)
             continue;
 
-        g_free(value);
-        value = g_strstrip(g_strdup(is_named ? sides[1] : arguments[i]));
+        string_reset(&value, g_strstrip(g_strdup(is_named ? sides[1] : arguments[i])));
     }
     return value && param->type == PARAM_FILE ? g_path_get_basename(value) : g_steal_pointer(&value);
 }
@@ -182,8 +182,7 @@ static char *fill_arguments(const char *words, char **arguments, const Param *pa
         if (!argument)
             return NULL;
 
-        g_free(pieces[i]);
-        pieces[i] = argument;
+        string_reset(&pieces[i], argument);
     }
     return g_strjoinv("", pieces);
 }
@@ -225,8 +224,7 @@ char *value_words(const char *written)
         if (!words)
             continue;
 
-        g_free(*item);
-        *item = words;
+        string_reset(item, words);
     }
     return g_strjoinv(", ", items);
 }

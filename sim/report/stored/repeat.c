@@ -5,6 +5,7 @@
 #include <inttypes.h>
 
 #include "core/path.h"
+#include "core/strv.h"
 #include "experiment/database/inventory.h"
 #include "experiment/database/old_defaults.h"
 #include "experiment/meta.h"
@@ -44,8 +45,7 @@ Plan *repeat_plan(Samples *samples)
     g_autoptr(sqlite3_stmt) row = query_new(samples, "SELECT min(id), point FROM run GROUP BY point", "");
     while (query_next(samples, row)) {
         Point *point = &plan->points[((uint64_t)sqlite3_column_int64(row, 0) - 1) % plan->point_count];
-        g_free(point->json);
-        point->json = g_utf8_make_valid(query_text(row, 1), -1);
+        string_reset(&point->json, g_utf8_make_valid(query_text(row, 1), -1));
     }
     return plan;
 }

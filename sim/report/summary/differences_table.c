@@ -2,6 +2,7 @@
 /* The columns and cells of a table of `compare`. */
 #include "core/compare.h"
 #include "core/each.h"
+#include "core/strv.h"
 #include "report/format/layout.h"
 #include "report/stored/sweep_mean.h"
 #include "report/stored/sweep_scope.h"
@@ -181,10 +182,8 @@ CellText differences_cell(const Samples *samples, const Finding *finding, Scale 
     double other = shown_value(samples, finding->rows.other, finding->metric);
     double base = shown_value(samples, finding->rows.base, finding->metric);
     CellText cell = value_difference(&finding->paired.difference, other, base, scale);
-    if (finding->exact) {
-        g_free(cell.interval);
-        cell.interval = g_strdup(INTERVAL_EXACT);
-    }
+    if (finding->exact)
+        string_reset(&cell.interval, g_strdup(INTERVAL_EXACT));
     return cell;
 }
 

@@ -6,6 +6,7 @@
 #include "core/declared.h"
 #include "core/defaults.h"
 #include "core/error.h"
+#include "core/strv.h"
 #include "scenario/advice.h"
 #include "scenario/defaults/defaults.h"
 #include "scenario/defaults/supply.h"
@@ -380,18 +381,15 @@ static void build_scenario(VariationBuilder *builder, const Proposal *proposal)
     if (!varied->scenario && key->param->type == PARAM_NUMBER && variation->factor) { /* it may have to be whole */
         g_autofree char *whole = variation_scaled(key->param, varied->from, variation->factor, true);
         varied->scenario = whole ? scenario_with(builder, key, whole, &problem) : NULL;
-        if (varied->scenario) {
-            g_free(varied->to);
-            varied->to = g_steal_pointer(&whole);
-        }
+        if (varied->scenario)
+            string_reset(&varied->to, g_steal_pointer(&whole));
     }
 
     /* Such a run would seem to have mastered a failure that its stream has never met. */
     if (varied->scenario &&
         failures_count_events(varied->scenario) < failures_count_events(scenario_of(builder, key->variant))) {
         g_clear_pointer(&varied->scenario, scenario_free);
-        g_free(problem);
-        problem = g_strdup("a failure would no longer be in mid-stream");
+        string_reset(&problem, g_strdup("a failure would no longer be in mid-stream"));
     }
 
     varied->refused = !varied->scenario;

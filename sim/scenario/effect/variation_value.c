@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "core/preset.h"
+#include "core/strv.h"
 #include "scenario/defaults/defaults.h"
 #include "scenario/effect/variation.h"
 
@@ -33,8 +34,7 @@ static char *call_scaled(const Param *param, const char *name, const char *inner
         if (!scaled)
             continue;
 
-        g_free(*argument);
-        *argument = scaled;
+        string_reset(argument, scaled);
         changed = true;
     }
 
@@ -68,8 +68,7 @@ static char *preset_value(const Section *section, const char *key)
             g_auto(GStrv) sides = g_strsplit(*value, " = ", 2);
             if (strcmp(sides[0], key) != 0)
                 continue;
-            g_free(found);
-            found = g_strdup(sides[1]);
+            string_reset(&found, g_strdup(sides[1]));
         }
     }
 
@@ -77,8 +76,7 @@ static char *preset_value(const Section *section, const char *key)
     if (!same)
         return found;
 
-    g_free(found);
-    found = g_strdup(written_value(section, same->name)) ?: preset_value(section, same->name);
+    string_reset(&found, g_strdup(written_value(section, same->name)) ?: preset_value(section, same->name));
     return found ? found : g_strdup(same->fallback);
 }
 

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "core/path.h"
+#include "core/strv.h"
 #include "scenario/join/join_private.h"
 
 enum { MAX_STEM_BYTES = 120, STEM_HASH_DIGITS = 8 };
@@ -78,8 +79,7 @@ char **join_names(char *const *paths)
             if (!longer)
                 continue;
 
-            g_free(names[i]);
-            names[i] = longer;
+            string_reset(&names[i], longer);
             has_changed = true;
         }
     }
@@ -127,8 +127,7 @@ char **join_distinct_labels(const Join *join)
             if (!label || !g_hash_table_contains(repeated, labels[v]))
                 continue;
 
-            g_free(labels[v]);
-            labels[v] = g_strdup_printf("%s (%s)", label, round ? variant->name : variant->file->name);
+            string_reset(&labels[v], g_strdup_printf("%s (%s)", label, round ? variant->name : variant->file->name));
         }
     }
     return labels;

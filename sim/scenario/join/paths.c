@@ -5,6 +5,7 @@
 #include "core/param_text.h"
 #include "core/path.h"
 #include "core/spelling.h"
+#include "core/strv.h"
 #include "core/table/source.h"
 #include "scenario/cases.h"
 #include "scenario/join/join_private.h"
@@ -151,8 +152,7 @@ char **join_moved_axis(PathMove move, guint axis, bool *has_path)
         if (!moved)
             continue;
 
-        g_free(*value);
-        *value = moved;
+        string_reset(value, moved);
         *has_path = true;
     }
     return values;

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Joins the sections that say what to measure, draw and check: [metric], [plot] and [expect]. */
 
+#include "core/strv.h"
 #include "scenario/join/join_private.h"
 #include "scenario/make.h"
 
@@ -78,10 +79,8 @@ typedef struct {
 static char *unused_title(GHashTable *titles, const JoinedGoal *goal)
 {
     char *title = g_strdup_printf("expect %s-%s", goal->prefix, goal->section->name);
-    for (guint number = 2; g_hash_table_contains(titles, title); number++) {
-        g_free(title);
-        title = g_strdup_printf("expect %s-%s-%u", goal->prefix, goal->section->name, number);
-    }
+    for (guint number = 2; g_hash_table_contains(titles, title); number++)
+        string_reset(&title, g_strdup_printf("expect %s-%s-%u", goal->prefix, goal->section->name, number));
     g_hash_table_add(titles, title);
     return title;
 }

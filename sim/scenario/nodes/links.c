@@ -5,6 +5,7 @@
 #include "core/error.h"
 #include "core/spelling.h"
 #include "core/name_list.h"
+#include "core/strv.h"
 #include "failure/failure.h"
 #include "failure/link_cut.h"
 #include "scenario/nodes/make.h"
@@ -124,8 +125,7 @@ char *links_replace(const Making *making, const Keys *keys, const char *key)
         if (!replaced)
             return NULL;
 
-        g_free(*link);
-        *link = replaced;
+        string_reset(link, replaced);
     }
     return g_strjoinv(", ", links);
 }

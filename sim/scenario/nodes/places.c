@@ -2,6 +2,7 @@
 #include "scenario/nodes/places.h"
 
 #include "core/spelling.h"
+#include "core/strv.h"
 #include "failure/link_cut.h"
 #include "registry/plugins.h"
 #include "scenario/node_names.h"
@@ -138,10 +139,8 @@ char **place_patterns(const Scenario *scenario, const char *arguments)
     bool whole = known && g_ptr_array_find_with_equal_func(known, arguments, g_str_equal, NULL);
     char **patterns = whole ? g_strdupv((char *[]){ (char *)arguments, NULL }) : parse_list(arguments);
 
-    for (char **pattern = patterns; *pattern; pattern++) {
-        g_autofree char *quoted = *pattern;
-        *pattern = quotes_removed(quoted);
-    }
+    for (char **pattern = patterns; *pattern; pattern++)
+        string_reset(pattern, quotes_removed(*pattern));
     return patterns;
 }
 

@@ -4,6 +4,7 @@
 
 #include "core/fault.h"
 #include "core/spelling.h"
+#include "core/strv.h"
 #include "core/suggest.h"
 #include "scenario/nodes/make.h"
 
@@ -292,8 +293,7 @@ char *where_replace(const Making *making, const Keys *keys, const char *key, con
             return NULL;
         }
 
-        g_free(*item);
-        *item = g_strdup(numbers->str);
+        string_reset(item, g_strdup(numbers->str));
         changed = true;
     }
     return changed ? g_strjoinv(", ", items) : g_strdup(text);

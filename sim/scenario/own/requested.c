@@ -8,6 +8,7 @@
 #include "core/declared.h"
 #include "core/intern.h"
 #include "core/metric_text.h"
+#include "core/strv.h"
 #include "core/suggest.h"
 #include "core/units.h"
 #include "scenario/look.h"
@@ -192,8 +193,7 @@ void requested_by_option(char **option)
     if (!*option)
         return;
 
-    g_autofree char *typed = *option;
-    *option = quorums_respell(typed);
+    string_reset(option, quorums_respell(*option));
     of_options = joined(of_options, ",", *option);
 }
 

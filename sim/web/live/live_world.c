@@ -7,6 +7,7 @@
 #include "core/defaults.h"
 #include "core/fault.h"
 #include "core/name_list.h"
+#include "core/strv.h"
 #include "experiment/workers/budget.h"
 #include "web/live/live_private.h"
 #include "report/stored/settings.h"
@@ -413,8 +414,7 @@ static char *replay_answer(const LiveWorld *world)
 
 static bool do_replay(const Request *request)
 {
-    g_free(request->world->replay);
-    request->world->replay = g_strdup(request->line);
+    string_reset(&request->world->replay, g_strdup(request->line));
     request->world->replay_time = g_get_monotonic_time();
     g_ptr_array_add(request->answers, replay_answer(request->world));
     return true;
@@ -539,8 +539,7 @@ void live_world_handle(LiveWorld *world, const char *line, GPtrArray *answers)
 
 static void add_note(LiveWorld *world, const char *sentence)
 {
-    g_autofree char *before = world->left_out;
-    world->left_out = g_strchug(g_strconcat(before, " ", sentence, NULL));
+    string_reset(&world->left_out, g_strchug(g_strconcat(world->left_out, " ", sentence, NULL)));
 }
 
 static bool uses_sockets(const Plan *plan)
