@@ -70,8 +70,7 @@ static gpointer find_alike(const Names *names, const char *word)
 
 NodeId names_find(const Names *names, const char *name)
 {
-    gpointer node = g_hash_table_lookup(names->nodes, name);
-    if (!node) node = find_alike(names, name);
+    gpointer node = g_hash_table_lookup(names->nodes, name) ?: find_alike(names, name);
     return node && node != SEVERAL ? GPOINTER_TO_UINT(node) - 1 : NODE_NONE;
 }
 

@@ -49,9 +49,7 @@ static char *with_real_directories(const char *path)
 {
     g_autofree char *parent = g_path_get_dirname(path);
     g_autofree char *name = g_path_get_basename(path);
-    g_autofree char *real = realpath(parent, NULL);
-    if (!real)
-        real = with_real_directories(parent);
+    g_autofree char *real = realpath(parent, NULL) ?: with_real_directories(parent);
     return g_build_filename(real, name, NULL);
 }
 
@@ -63,9 +61,7 @@ char *path_relative(const char *path, const char *directory)
     if (strcmp(reached, path) == 0)
         return g_steal_pointer(&relative);
 
-    g_autofree char *real_base = realpath(base, NULL);
-    if (!real_base)
-        real_base = with_real_directories(base);
+    g_autofree char *real_base = realpath(base, NULL) ?: with_real_directories(base);
     g_autofree char *real_path = with_real_directories(path);
     return lexical_relative(real_path, real_base);
 }

@@ -327,8 +327,7 @@ char *names_similar_note(char *const *names, size_t count)
 
 char *names_doubt_note(char *const *names, size_t count)
 {
-    char *similar = names_similar_note(names, count);
-    return similar ? similar : stray_word_note(names, count);
+    return names_similar_note(names, count) ?: stray_word_note(names, count);
 }
 
 char *quotes_removed(const char *text)

@@ -327,8 +327,7 @@ static char *normalize_network(const ValueContext *context, const char *text, co
 static const Variant *find_kind(const Category *kinds, const char *name)
 {
     g_autofree char *word = typed_word(name);
-    const Variant *exact = category_find(kinds, name, NULL);
-    const Variant *found = exact ? exact : category_find(kinds, word, NULL);
+    const Variant *found = category_find(kinds, name, NULL) ?: category_find(kinds, word, NULL);
     if (!found && kinds == category_of("overlay") && strcmp(word, "full-mesh") == 0)
         return category_find(kinds, "complete", NULL);
     return found;

@@ -15,8 +15,7 @@ static bool is_timing(const Param *param)
 /* Returns the key to name in an error about the times of a workload: its last key that affects times, else `kind`. */
 static const char *timing_key(const Keys *keys, const Part *workload)
 {
-    const char *key = making_last_key(keys, workload->variant, is_timing);
-    return key ? key : "kind";
+    return making_last_key(keys, workload->variant, is_timing) ?: "kind";
 }
 
 static void check_last(const Making *making, const Part *part, SimTime last)

@@ -25,8 +25,7 @@ static char *key_of(const ListColumn *column, const char *name)
     if (column->is_numbered && cell_whole(name, &number))
         return g_strdup_printf("%" G_GUINT64_FORMAT, number);
 
-    char *tidy = name_tidy(name);
-    return tidy ? tidy : g_strdup(name);
+    return name_tidy(name) ?: g_strdup(name);
 }
 
 ListColumn list_column(const GPtrArray *owners, const GPtrArray *cells)

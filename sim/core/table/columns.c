@@ -97,12 +97,7 @@ const char *title_unit(const char *title, Unit unit)
     if (!name && unit == UNIT_TIME && strlen(title) > 2 && g_str_has_suffix(title, "Ms"))
         return "ms";
     if (!name && unit == UNIT_BANDWIDTH)
-        name = bandwidth_unit(part);
-
-    if (!name && unit == UNIT_BANDWIDTH)
-        name = camel_bandwidth_unit(part);
-    if (!name && unit == UNIT_BANDWIDTH)
-        name = per_second_unit(title);
+        return bandwidth_unit(part) ?: camel_bandwidth_unit(part) ?: per_second_unit(title);
     return name;
 }
 

@@ -25,8 +25,7 @@ JsonNode *json_mean(JsonNode *value)
 
 char *json_cell_text(JsonNode *value)
 {
-    JsonNode *mean = json_mean(value);
-    return json_value_text(mean ? mean : value);
+    return json_value_text(json_mean(value) ?: value);
 }
 
 #define FIRST_LINE "sep=;\n"

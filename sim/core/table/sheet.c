@@ -405,8 +405,7 @@ bool sheet_is_distinct(const Sheet *table, guint first, guint column)
 char *sheet_name(const Sheet *table, guint row, guint column)
 {
     const char *cell = sheet_cell(table, row, column);
-    char *tidy = name_tidy(cell);
-    return tidy ? tidy : g_strdup(cell);
+    return name_tidy(cell) ?: g_strdup(cell);
 }
 
 bool sheet_begins_section(const Sheet *table, guint row)

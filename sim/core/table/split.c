@@ -329,9 +329,7 @@ static char declared_separator(Cursor *c)
 char sheet_separator(const Text *text, guint least)
 {
     Cursor c = { .p = text->next ? text->next : "" };
-    char separator = declared_separator(&c);
-    if (!separator)
-        separator = find_separator(c.p, least);
+    char separator = declared_separator(&c) ?: find_separator(c.p, least);
     return separator == BLANK_RUN ? ' ' : separator;
 }
 
@@ -445,9 +443,7 @@ bool sheet_split(Sheet *table, guint least, GError **error)
         unwrap_lines(text->next);
 
     Cursor c = { .p = text->next ? text->next : "", .line = text->line };
-    c.separator = declared_separator(&c);
-    if (!c.separator)
-        c.separator = find_separator(c.p, least);
+    c.separator = declared_separator(&c) ?: find_separator(c.p, least);
     table->separator = c.separator == BLANK_RUN ? ' ' : c.separator;
     if (c.separator == '|' && !check_one_table(text, c, error))
         return false;

@@ -73,14 +73,12 @@ char *join_comment_above(const JoinFile *file, int line)
 
 char *join_typed_value(const Join *join, const JoinFile *file, const Section *section, const Entry *entry)
 {
-    char *moved = join_moved_entry(join_move_of(join, file), section, entry);
-    return moved ? moved : ini_line_value(file->lines[entry->line - 1]);
+    return join_moved_entry(join_move_of(join, file), section, entry) ?: ini_line_value(file->lines[entry->line - 1]);
 }
 
 char *join_usual_value(const Join *join, const JoinFile *file, const Section *section, const Entry *entry)
 {
-    char *moved = join_moved_entry(join_move_of(join, file), section, entry);
-    return moved ? moved : g_strdup(entry->value);
+    return join_moved_entry(join_move_of(join, file), section, entry) ?: g_strdup(entry->value);
 }
 
 static char *canonical_value(const Join *join, const JoinFile *file, const Section *section, const Entry *entry)

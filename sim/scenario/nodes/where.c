@@ -53,8 +53,7 @@ typedef struct {
 /* Returns the flag that says whether some node has the value.  Adds the value if it is new. */
 static bool *value_index_find_or_add(ValueIndex *index, const char *value)
 {
-    g_autofree char *tidy = name_tidy(value);
-    g_autofree char *key = g_strdup(tidy ? tidy : value);
+    g_autofree char *key = name_tidy(value) ?: g_strdup(value);
     GHashTable *table = index->texts;
     if (g_str_has_suffix(key, "*")) {
         key[strlen(key) - 1] = '\0';

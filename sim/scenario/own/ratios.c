@@ -88,9 +88,7 @@ static void declare(const Section *section)
     g_autofree char *help = g_strdup_printf("%s %s %s", of, is_second(per) ? "per" : "divided by", per);
 
     char *key = g_strconcat(section->name, " ", help, NULL);
-    DeclaredRatio *ratio = g_hash_table_lookup(known_ratios, key);
-    if (!ratio)
-        ratio = g_new(DeclaredRatio, 1);
+    DeclaredRatio *ratio = g_hash_table_lookup(known_ratios, key) ?: g_new(DeclaredRatio, 1);
 
     const DeclaredRatio *earlier = strchr(of, '[') ? NULL : declared_of(of);
     *ratio = (DeclaredRatio){ { g_intern_string(section->name), unit_of(of, per), g_intern_string(label),

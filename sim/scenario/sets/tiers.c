@@ -35,7 +35,7 @@ const Nodes *scenario_core(const Scenario *scenario)
 
 static const char *text_of(const Keys *keys, const Param *key)
 {
-    return keys_given(keys, key->name) ? keys_value(keys, key->name) : key->fallback;
+    return keys_value(keys, key->name) ?: key->fallback;
 }
 
 /* ---- the sets ---- */
