@@ -41,12 +41,9 @@ static bool call_parse(const char *name, const char *inner, Nodes *out, GError *
         *out = (Nodes){ .kind = NODES_RANDOM, .count = (uint32_t)MIN(count, NODE_NONE) };
         return true;
     }
-    if (strcmp(name, "members") == 0 && *inner) {
-        *out = (Nodes){ .kind = NODES_MEMBERS, .group = g_strdup(inner) };
-        return true;
-    }
-    if (strcmp(name, "nodes") == 0 && *inner) {
-        *out = (Nodes){ .kind = NODES_SET, .group = g_strdup(inner) };
+    bool is_group = strcmp(name, "members") == 0;
+    if ((is_group || strcmp(name, "nodes") == 0) && *inner) {
+        *out = (Nodes){ .kind = is_group ? NODES_MEMBERS : NODES_SET, .group = g_strdup(inner) };
         return true;
     }
     return error_set(error, SIM_ERROR_SYNTAX, "unknown set of nodes '%s(%s)'; " FORMS, name, inner);

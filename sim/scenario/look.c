@@ -167,12 +167,9 @@ static bool read_length(const char *text, double *unit, double *length)
 bool look_size(const char *text, double *width, double *height, GError **error)
 {
     *height = 0;
-    if (strcmp(text, "1 column") == 0) {
-        *width = ONE_COLUMN_WIDTH;
-        return true;
-    }
-    if (strcmp(text, "2 columns") == 0) {
-        *width = TWO_COLUMN_WIDTH;
+    bool is_one_column = strcmp(text, "1 column") == 0;
+    if (is_one_column || strcmp(text, "2 columns") == 0) {
+        *width = is_one_column ? ONE_COLUMN_WIDTH : TWO_COLUMN_WIDTH;
         return true;
     }
 

@@ -163,9 +163,8 @@ static char *normalize_number(const ValueContext *context, const char *text, boo
         report_ambiguous(context, text, &numeral);
 
     value = g_ascii_strtod(numeral.plain, NULL) * factor;
-    if (whole && (signbit(value) || value >= MAX_WHOLE || fabs(value - round(value)) > WHOLE_TOLERANCE))
-        return g_strdup(text);
-    if (!isfinite(value))
+    bool is_no_count = signbit(value) || value >= MAX_WHOLE || fabs(value - round(value)) > WHOLE_TOLERANCE;
+    if (!isfinite(value) || (whole && is_no_count))
         return g_strdup(text);
     return format_number(whole ? round(value) : value);
 }

@@ -268,8 +268,7 @@ static bool any_section_meets(const Scenario *scenario, const char *section, con
     }
 
     const SectionKind *kind = section_kind(section);
-    const GPtrArray *parts = scenario_parts_of(scenario, kind);
-    FOR_PARTS (part, parts) {
+    FOR_PARTS (part, scenario_parts_of(scenario, kind)) {
         subject.part = part;
         if ((!kind->model || strcmp(part->variant->name, section) == 0) && key_meets(&subject, key, test))
             return true;

@@ -74,11 +74,9 @@ GPtrArray *metrics_of_scenario(const Layers *layers)
     bool is_known = g_hash_table_size(used) > 0;
     GPtrArray *names = g_ptr_array_new();
     g_autoptr(GPtrArray) declared = metrics_declared(true);
-    for (guint i = 0; i < declared->len; i++) {
-        const char *name = ((const MetricName *)declared->pdata[i])->name;
-        if (!is_known || g_hash_table_contains(used, name) || own_metric_find(name))
-            g_ptr_array_add(names, (gpointer)name);
-    }
+    FOR_POINTERS (const MetricName, metric, declared)
+        if (!is_known || g_hash_table_contains(used, metric->name) || own_metric_find(metric->name))
+            g_ptr_array_add(names, (gpointer)metric->name);
     return names;
 }
 

@@ -153,9 +153,9 @@ void fits_selectors(const Making *making)
         fits_failure_selectors(making, failure);
     }
 
-    for (guint i = 0; i < scenario->workloads->len; i++) {
-        note_idle_sources(making, scenario->workloads->pdata[i]);
-        check_standbys(making, scenario->workloads->pdata[i]);
+    FOR_PARTS (workload, scenario->workloads) {
+        note_idle_sources(making, workload);
+        check_standbys(making, workload);
     }
     if (scenario->sites && (scenario->sites->kind == SITES_PLACES || scenario->sites->kind == SITES_COLUMN))
         note_site_names(scenario, making_keys(making, "network", NULL));
