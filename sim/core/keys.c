@@ -8,10 +8,12 @@
 #include "core/fault.h"
 #include "core/formatted.h"
 #include "core/line_map.h"
+#include "core/owner.h"
 #include "core/param_text.h"
 #include "core/warning.h"
 
 struct Faults {
+    Owner *owner;
     char *file;
     GArray *list;                   /* array of Fault, sorted by line */
     GStringChunk *strings;          /* owns the strings in `list` */
@@ -34,11 +36,12 @@ static char *copy(GStringChunk *strings, const char *text)
 Faults *faults_new(const char *file)
 {
     Faults *faults = g_new0(Faults, 1);
-    faults->file = g_strdup(file);
-    faults->list = g_array_new(FALSE, FALSE, sizeof(Fault));
-    faults->strings = g_string_chunk_new(256);
-    faults->texts = g_hash_table_new(g_str_hash, g_str_equal);
-    faults->hints = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free);
+    Owner *owner = faults->owner = owner_new();
+    faults->file = owner_take(owner, g_strdup(file));
+    faults->list = owner_array(owner, Fault);
+    faults->strings = owner_take_with(owner, g_string_chunk_new(256), (GDestroyNotify)g_string_chunk_free);
+    faults->texts = owner_take(owner, g_hash_table_new(g_str_hash, g_str_equal));
+    faults->hints = owner_take(owner, g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free));
     return faults;
 }
 
@@ -66,12 +69,8 @@ void faults_free(Faults *faults)
     if (!faults) return;
     faults_free(faults->warnings);
     faults_free(faults->notes);
-    g_hash_table_unref(faults->texts);
-    g_hash_table_unref(faults->hints);
-    g_array_unref(faults->list);
-    g_string_chunk_free(faults->strings);
     g_clear_pointer(&faults->map, line_map_unref);
-    g_free(faults->file);
+    owner_free(faults->owner);
     g_free(faults);
 }
 

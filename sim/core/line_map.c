@@ -4,6 +4,7 @@
 #include <stdlib.h>
 
 #include "core/compare.h"
+#include "core/owner.h"
 
 typedef struct {
     const char *section; /* the generated one */
@@ -11,6 +12,7 @@ typedef struct {
 } MappedLine;
 
 struct LineMap {
+    Owner *owner;
     GStringChunk *strings;
     GArray *paths;          /* of const char *, ended by NULL */
     GPtrArray *of_variants; /* the path of each variant */
@@ -19,21 +21,17 @@ struct LineMap {
     guint preferred;
 };
 
-static void mapped_line_clear(gpointer line)
-{
-    g_clear_pointer(&((MappedLine *)line)->origins, g_array_unref);
-}
-
 LineMap *line_map_new(void)
 {
     LineMap *map = g_rc_box_new(LineMap);
-    *map = (LineMap){ .strings = g_string_chunk_new(1024),
-                      .paths = g_array_new(TRUE, FALSE, sizeof(const char *)),
-                      .of_variants = g_ptr_array_new(),
-                      .files = g_hash_table_new(NULL, NULL),
-                      .lines = g_array_new(FALSE, TRUE, sizeof(MappedLine)),
+    Owner *owner = owner_new();
+    *map = (LineMap){ .owner = owner,
+                      .strings = owner_take_with(owner, g_string_chunk_new(1024), (GDestroyNotify)g_string_chunk_free),
+                      .paths = owner_take(owner, g_array_new(TRUE, FALSE, sizeof(const char *))),
+                      .of_variants = owner_pointers(owner),
+                      .files = owner_take(owner, g_hash_table_new(NULL, NULL)),
+                      .lines = owner_take(owner, g_array_new(FALSE, TRUE, sizeof(MappedLine))),
                       .preferred = ANY_VARIANT };
-    g_array_set_clear_func(map->lines, mapped_line_clear);
     return map;
 }
 
@@ -42,14 +40,9 @@ LineMap *line_map_ref(LineMap *map)
     return g_rc_box_acquire(map);
 }
 
-static void line_map_clear(gpointer data)
+static void line_map_clear(gpointer map)
 {
-    LineMap *map = data;
-    g_array_unref(map->lines);
-    g_ptr_array_unref(map->of_variants);
-    g_hash_table_unref(map->files);
-    g_array_unref(map->paths);
-    g_string_chunk_free(map->strings);
+    owner_free(((LineMap *)map)->owner);
 }
 
 void line_map_unref(LineMap *map)
@@ -79,7 +72,7 @@ void line_map_add(LineMap *map, int line, const char *section, LineOrigin origin
     MappedLine *mapped = &g_array_index(map->lines, MappedLine, line);
     mapped->section = intern(map, section);
     if (!mapped->origins)
-        mapped->origins = g_array_new(FALSE, FALSE, sizeof(LineOrigin));
+        mapped->origins = owner_array(map->owner, LineOrigin);
 
     origin.section = intern(map, origin.section);
     origin.key = intern(map, origin.key);

@@ -7,6 +7,7 @@
 #include "core/duration.h"
 #include "core/fault.h"
 #include "core/line_map.h"
+#include "core/owner.h"
 #include "core/warning.h"
 #include "failure/link_cut.h"
 #include "scenario/edit.h"
@@ -33,8 +34,9 @@ typedef struct {
 } Finding;
 
 typedef struct {
+    Owner *owner;
     GHashTable *findings; /* set of Finding * */
-    GPtrArray *order;     /* the same, in the order in which they were found; owns them */
+    GPtrArray *order;     /* the same, in the order in which they were found */
     bool by_row;          /* each scenario is recorded, also if the line has an effect in another */
     guint row;            /* the scenario that is being checked */
     const LineMap *map;   /* NULL unless files are joined */
@@ -51,16 +53,6 @@ static gboolean finding_equal(gconstpointer a, gconstpointer b)
     const Finding *x = a, *y = b;
     bool is_one_line = x->written_line == y->written_line && g_strcmp0(x->file, y->file) == 0;
     return is_one_line && strcmp(x->title, y->title) == 0 && g_strcmp0(x->key, y->key) == 0;
-}
-
-static void finding_free(gpointer data)
-{
-    Finding *finding = data;
-    g_array_unref(finding->idle);
-    g_array_unref(finding->active);
-    g_ptr_array_unref(finding->reasons);
-    g_free(finding->why);
-    g_free(finding);
 }
 
 static Finding with_origin(const Findings *findings, Finding line)
@@ -89,17 +81,17 @@ static void record(Findings *findings, Finding line)
     line = with_origin(findings, line);
     Finding *known = g_hash_table_lookup(findings->findings, &line);
     if (!known) {
-        known = g_memdup2(&line, sizeof line);
-        known->why = g_strdup(why);
-        known->idle = g_array_new(FALSE, FALSE, sizeof(guint));
-        known->active = g_array_new(FALSE, FALSE, sizeof(guint));
-        known->reasons = g_ptr_array_new();
+        known = owner_take_with(findings->owner, g_memdup2(&line, sizeof line), g_free);
+        known->why = owner_take(findings->owner, g_strdup(why));
+        known->idle = owner_array(findings->owner, guint);
+        known->active = owner_array(findings->owner, guint);
+        known->reasons = owner_pointers(findings->owner);
         g_hash_table_add(findings->findings, known);
         g_ptr_array_add(findings->order, known);
     }
 
     if (!why)
-        g_clear_pointer(&known->why, g_free);
+        known->why = NULL;
     known->is_mild |= line.is_mild;
     if (!findings->by_row || !line.key || line.has_no_nodes)
         return;
@@ -341,11 +333,12 @@ static void check_scenario(Findings *findings, const Scenario *scenario, const I
     }
 }
 
-/* Returns the findings (Finding *).  Free the array. */
-static GPtrArray *find_all(Scenario *const *scenarios, const GPtrArray *settings, bool by_row, Faults *idle)
+/* Returns the findings (Finding *), which belong to `owner`. */
+static GPtrArray *find_all(Owner *owner, Scenario *const *scenarios, const GPtrArray *settings, bool by_row,
+                           Faults *idle)
 {
     g_autoptr(GHashTable) set = g_hash_table_new(finding_hash, finding_equal);
-    Findings findings = { set, g_ptr_array_new_with_free_func(finding_free), by_row, 0, faults_line_map(idle) };
+    Findings findings = { owner, set, owner_pointers(owner), by_row, 0, faults_line_map(idle) };
     for (; findings.row < settings->len; findings.row++)
         check_scenario(&findings, scenarios[findings.row], settings->pdata[findings.row]);
 
@@ -358,9 +351,10 @@ static GPtrArray *find_all(Scenario *const *scenarios, const GPtrArray *settings
 Faults *edited_ineffective_keys(const Edited *edited)
 {
     Faults *idle = faults_new("");
-    g_autoptr(GPtrArray) settings = g_ptr_array_new();
+    g_autoptr(Owner) owner = owner_new();
+    GPtrArray *settings = owner_pointers(owner);
     g_ptr_array_add(settings, edited->setting);
-    g_ptr_array_unref(find_all(&edited->scenario, settings, false, idle));
+    (void)find_all(owner, &edited->scenario, settings, false, idle);
     return idle;
 }
 
@@ -375,7 +369,8 @@ GPtrArray *effects_idle_keys(const Plan *plan, uint32_t variant)
         g_ptr_array_add(settings, layers_merge(plan->layers, variant, plan->points[p].values, ignored));
 
     Scenario *const *scenarios = &plan->scenarios[(size_t)variant * plan->point_count];
-    g_autoptr(GPtrArray) all = find_all(scenarios, settings, false, ignored);
+    g_autoptr(Owner) owner = owner_new();
+    const GPtrArray *all = find_all(owner, scenarios, settings, false, ignored);
 
     GPtrArray *keys = g_ptr_array_new();
     FOR_POINTERS (const Finding, finding, all) {
@@ -390,7 +385,8 @@ GPtrArray *effects_idle_keys(const Plan *plan, uint32_t variant)
 
 void effects_check_plan(const Plan *plan, const GPtrArray *settings, Faults *faults)
 {
-    g_autoptr(GPtrArray) all = find_all(plan->scenarios, settings, plan->point_count > 1, faults_warnings(faults));
+    g_autoptr(Owner) owner = owner_new();
+    const GPtrArray *all = find_all(owner, plan->scenarios, settings, plan->point_count > 1, faults_warnings(faults));
 
     /* A question for `choose` is checked with a protocol that only stands in. */
     const Entry *kind = ini_entry(settings->pdata[0], "protocol", NULL, "kind");
