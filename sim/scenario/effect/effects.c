@@ -6,6 +6,7 @@
 #include "core/condition.h"
 #include "core/duration.h"
 #include "core/fault.h"
+#include "core/intern.h"
 #include "core/line_map.h"
 #include "core/owner.h"
 #include "core/warning.h"
@@ -373,13 +374,9 @@ GPtrArray *effects_idle_keys(const Plan *plan, uint32_t variant)
     const GPtrArray *all = find_all(owner, scenarios, settings, false, ignored);
 
     GPtrArray *keys = g_ptr_array_new();
-    FOR_POINTERS (const Finding, finding, all) {
-        if (!finding->why || !finding->key || finding->is_of_failure)
-            continue;
-
-        g_autofree char *path = g_strconcat(finding->title, ".", finding->key, NULL);
-        g_ptr_array_add(keys, (gpointer)g_intern_string(path));
-    }
+    FOR_POINTERS (const Finding, finding, all)
+        if (finding->why && finding->key && !finding->is_of_failure)
+            g_ptr_array_add(keys, (gpointer)intern_taken(g_strconcat(finding->title, ".", finding->key, NULL)));
     return keys;
 }
 
