@@ -42,8 +42,9 @@ static const struct { const char *start; gsize length; const char *what; } binar
     BINARY("version https://git-lfs", "a Git LFS placeholder; download the real file with 'git lfs pull'"),
 };
 
-static bool fail(const char *path, GError **error, const char *what)
+static G_GNUC_PRINTF(3, 4) bool fail(const char *path, GError **error, const char *format, ...)
 {
+    g_autofree char *what = formatted_arguments(format);
     g_autofree char *shown = error_text(path);
     return error_set(error, SIM_ERROR_FILE, "%s: %s", shown, what);
 }
@@ -70,8 +71,8 @@ static GByteArray *read_file(const char *path, GError **error)
     struct stat status;
     GByteArray *bytes = NULL;
     int file = open(path, O_RDONLY | O_NONBLOCK | O_CLOEXEC | O_NOCTTY);
-    if (file < 0) return fail(path, error, errno == ENOENT ? "file not found" : g_strerror(errno)), NULL;
-    if (fstat(file, &status) != 0) fail(path, error, g_strerror(errno));
+    if (file < 0) return fail(path, error, "%s", errno == ENOENT ? "file not found" : g_strerror(errno)), NULL;
+    if (fstat(file, &status) != 0) fail(path, error, "%s", g_strerror(errno));
     else if (S_ISDIR(status.st_mode)) fail(path, error, "a directory, not a file");
     else if (!S_ISREG(status.st_mode)) fail(path, error, "not a regular file; copy its content to a file");
     else if ((guint64)status.st_size > FILE_MOST) fail(path, error, "larger than 1 GiB; use a smaller file");
@@ -128,11 +129,8 @@ static GByteArray *unpack(GByteArray *packed, const char *path, GError **error)
     unpack_into(plain, packed, FILE_MOST, &reason);
     g_byte_array_unref(packed);
 
-    if (reason) {
-        g_autofree char *what =
-            g_strdup_printf("damaged or incomplete gzip data; copy the file again (%s)", reason->message);
-        return fail(path, error, what), NULL;
-    }
+    if (reason)
+        return fail(path, error, "damaged or incomplete gzip data; copy the file again (%s)", reason->message), NULL;
     if (plain->len > FILE_MOST)
         return fail(path, error, "larger than 1 GiB after unpacking; use a smaller file"), NULL;
     return g_steal_pointer(&plain);
@@ -185,9 +183,8 @@ bool file_read(const char *path, char **data, gsize *size, GError **error)
     bytes = decode(bytes);
     for (size_t i = 0; i < G_N_ELEMENTS(binaries); i++)
         if (starts_with(bytes, 0, binaries[i].start, binaries[i].length)) {
-            g_autofree char *what = g_strconcat("is ", binaries[i].what, NULL);
             g_byte_array_unref(bytes);
-            return fail(path, error, what);
+            return fail(path, error, "is %s", binaries[i].what);
         }
     *size = bytes->len;
     g_byte_array_append(bytes, (const guint8 *)"", 1);

@@ -13,6 +13,7 @@
 #include "core/each.h"
 #include "core/error.h"
 #include "core/spelling.h"
+#include "core/table/title_unit.h"
 #include "core/units.h"
 
 typedef enum { OP_NUMBER, OP_X, OP_NEGATE, OP_CALL, OP_ADD, OP_SUBTRACT, OP_MULTIPLY, OP_DIVIDE, OP_POWER } Opcode;
@@ -84,9 +85,8 @@ static double take_unit(Parser *parser, double number)
     }
 
     g_autofree char *word = next_word(parser);
-    g_autofree char *one = g_strconcat("1 ", g_str_equal(word, "µs") ? "us" : word, NULL);
-    double ns;
-    if (!*word || !parse_quantity(one, UNIT_TIME, &ns, NULL))
+    double ns = unit_size_of(g_str_equal(word, "µs") ? "us" : word, UNIT_TIME);
+    if (ns == 0)
         return number;
 
     parser->at += strlen(word);

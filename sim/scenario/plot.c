@@ -8,6 +8,7 @@
 #include "scenario/metrics.h"
 #include "scenario/plot_at.h"
 #include "scenario/quantity.h"
+#include "scenario/sweep.h"
 
 typedef struct {
     char *y, *x, *at, *title, *format, *of;     /* NULL: not set */
@@ -204,12 +205,13 @@ static void check_x(const Keys *keys, const Config *plot, const Plan *plan)
         check_quantity(keys, inner);
         return;
     }
+    g_auto(GStrv) grid = parse_list(plot->x);
+    if (g_strv_length(grid) == 2 && axis_index(plan->axes, grid[0]) >= 0 && axis_index(plan->axes, grid[1]) >= 0)
+        return;
+    if (metric_find(plot->x)) return;
+
     g_autoptr(GPtrArray) names = g_ptr_array_new();
     for (uint32_t i = 0; i < plan->axis_count; i++) g_ptr_array_add(names, plan->axes[i].key);
-    g_auto(GStrv) grid = parse_list(plot->x);
-    if (g_strv_length(grid) == 2 && g_ptr_array_find_with_equal_func(names, grid[0], g_str_equal, NULL) &&
-        g_ptr_array_find_with_equal_func(names, grid[1], g_str_equal, NULL)) return;
-    if (metric_find(plot->x)) return;
     for (size_t i = 0; i < G_N_ELEMENTS(others); i++) g_ptr_array_add(names, (gpointer)others[i]);
     if (g_ptr_array_find_with_equal_func(names, plot->x, g_str_equal, NULL)) return;
     if (g_str_equal(plot->x, "sets")) {

@@ -6,6 +6,7 @@
 
 #include "core/error.h"
 #include "core/strv.h"
+#include "core/table/title_unit.h"
 #include "core/units.h"
 
 enum { MOST_VALUES = 10000, MOST_DIGITS = 12, MOST_PLACES = 9, DOUBLE_DIGITS = 15 };
@@ -51,8 +52,8 @@ static bool convert(Number of[3], Unit kind)
     double factors[3], least = INFINITY;        /* sizes of the units in base units, for example 1000 for kB */
     char unit[sizeof of->unit] = "";
     for (int i = 0; i < 3; i++) {
-        g_autofree char *one = g_strdup_printf("1 %s", of[i].unit);
-        if (!parse_quantity(one, kind, &factors[i], NULL)) return false;
+        factors[i] = unit_size_of(of[i].unit, kind);
+        if (factors[i] == 0) return false;
         if (factors[i] < least) least = factors[i], memcpy(unit, of[i].unit, sizeof unit);
     }
     for (int i = 0; i < 3; i++)

@@ -60,11 +60,9 @@ static void write_titles(Join *join, const GArray *lines)
 {
     g_autoptr(GHashTable) seen = g_hash_table_new(g_str_hash, g_str_equal);
     g_autoptr(GString) titles = g_string_new("");
-    for (guint i = 0; i < lines->len; i++) {
-        const char *title = g_array_index(lines, Written, i).entry->value;
-        if (g_hash_table_add(seen, (gpointer)title))
-            g_string_append_printf(titles, "%s%s", titles->len ? " / " : "", title);
-    }
+    FOR_ITEMS (const Written, line, lines)
+        if (g_hash_table_add(seen, (gpointer)line->entry->value))
+            g_string_append_printf(titles, "%s%s", titles->len ? " / " : "", line->entry->value);
 
     if (g_hash_table_size(seen) == 1) {
         write_as_typed(join, &g_array_index(lines, Written, 0));
