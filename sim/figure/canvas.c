@@ -170,18 +170,15 @@ static void append_svg(GString *out, const Layer *layer)
         append(out, " stroke-width=\"#\"", &look->width);
         if (look->dashed) g_string_append(out, " stroke-dasharray=\"4 2.5\"");
     }
-    if (look->opacity > 0) append(out, " opacity=\"#\"", &look->opacity);
     if (layer->kind == DISCS) g_string_append_printf(out, ">%s</g>\n", layer->svg->str);
     else g_string_append_printf(out, " d=\"%s\"/>\n", layer->svg->str);
 }
 
-/* Converts the colour "#rrggbb" to the form "0xttrrggbb" of gnuplot, where tt is the transparency.  The result must not
- * begin with "#", because "#" has a special meaning in TeX. */
-static char *with_opacity(const char *colour, double opacity)
+/* Converts the colour "#rrggbb" to the form "0xttrrggbb" of gnuplot, where the transparency tt is 0.  The result must
+ * not begin with "#", because "#" has a special meaning in TeX. */
+static char *gnuplot_colour(const char *colour)
 {
-    if (!colour) return g_strdup("none");
-    int transparency = opacity > 0 ? (int)(255 * (1 - opacity) + 0.5) : 0;
-    return g_strdup_printf("0x%02x%s", transparency, colour + 1);
+    return colour ? g_strconcat("0x00", colour + 1, NULL) : g_strdup("none");
 }
 
 /* Describes a layer for plots/canvas.gp.  For texts, the fields are: kind, colour, size in pt, bold, anchor.  For all
@@ -193,8 +190,8 @@ static char *describe(const Layer *layer, double zoom)
     if (layer->kind == TEXTS)
         return g_strdup_printf("texts 0x%s %s %d %d", layer->font.colour + 1,
                                number(size, layer->font.size * 0.75 * zoom), layer->font.bold, (int)layer->font.anchor);
-    g_autofree char *stroke = with_opacity(layer->look.stroke, layer->look.opacity);
-    g_autofree char *fill = with_opacity(layer->look.fill, layer->look.opacity);
+    g_autofree char *stroke = gnuplot_colour(layer->look.stroke);
+    g_autofree char *fill = gnuplot_colour(layer->look.fill);
     return g_strdup_printf("%s %s %s %s %d", kinds[layer->kind], stroke, fill,
                            number(size, layer->look.width * 0.75 * zoom), layer->look.dashed);
 }

@@ -15,7 +15,6 @@ typedef struct Canvas Canvas;
 typedef struct {
     const char *stroke, *fill;
     double width;               /* thickness of the line, px */
-    double opacity;             /* above 0, up to 1 (opaque); 0: not set, which means opaque */
     bool dashed;
 } CanvasLook;
 

@@ -809,11 +809,8 @@ PlotRoles *plot_roles(Samples *samples, const PlotAsk *ask, const RoleRules *rul
                                   .rules = rules,
                                   .variants = variants,
                                   .points = points,
-                                  .of_variants = ROLE_FREE,
                                   .of_keys = of_keys,
                                   .roles = roles,
-                                  .of_sets = ROLE_FREE,
-                                  .of_metrics = ROLE_FREE,
                                   .sets = sets,
                                   .metric_names = names };
 

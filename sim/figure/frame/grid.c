@@ -273,8 +273,7 @@ static void write_ends(const GridLayout *layout, GArray *names, const FrameBox *
     bool need_samples = ends_meet(layout->grid, names);
     FOR_ITEMS (FrameName, name, names)
         name->end = box->top + box->height * (1 - CLAMP(axis_share(layout->grid->y, name->end), 0, 1));
-    if (names->len)
-        frame_ends(layout->sheet, names, box, need_samples);
+    frame_ends(layout->sheet, names, box, need_samples);
 }
 
 /* The height from the bottom of a panel to what stands above the next one.  A column has numbers only at its foot. */

@@ -158,13 +158,12 @@ static void write_row(PlotSheet *sheet, const FrameRows *rows, guint i, const Fr
     if (row->more)
         frame_word(sheet, right - room->words - COLUMN_GAP, top + step / 2, FRAME_RIGHT, FRAME_INK, row->more);
 
-    if (!rows->guides || !rows->guides->len)
+    if (!rows->guides->len)
         name_parts(sheet, rows, row, &line);
     if (rows->sides[0] && zero >= 0 && zero <= 1)
         frame_line(sheet, frame_x(box, &rows->axis, 0), top, frame_x(box, &rows->axis, 0), top + step, FRAME_INK);
 
-    for (guint g = 0; rows->guides && g < rows->guides->len; g++) {
-        const FrameGuide *guide = &g_array_index(rows->guides, FrameGuide, g);
+    FOR_ITEMS (const FrameGuide, guide, rows->guides) {
         bool crosses_words = frame_x(box, &rows->axis, guide->at) > right - width - FRAME_EDGE;
         if (!crosses_words)
             frame_guide(sheet, &line, &rows->axis, guide);
@@ -183,12 +182,10 @@ static void write_heads(PlotSheet *sheet, const FrameRows *rows, FrameBox *box, 
         plot_sheet_number(sheet, "shade", shades[k].rgb);
     }
 
-    bool guided = rows->guides && rows->guides->len;
     if (part_count(rows))
         box->top +=
             frame_swatches(sheet, swatches, part_count(rows), box->left, right - room->words - COLUMN_GAP, box->top);
-    for (guint g = 0; guided && g < rows->guides->len; g++) {
-        const FrameGuide *guide = &g_array_index(rows->guides, FrameGuide, g);
+    FOR_ITEMS (const FrameGuide, guide, rows->guides) {
         const char *text = frame_width(guide->text) <= sheet->width / 2 ? guide->text : guide->word;
         double half = fmin(frame_width(text), right - FRAME_EDGE) / 2;
         double x = CLAMP(frame_x(box, &rows->axis, guide->at), half + FRAME_EDGE, right - half);
@@ -197,7 +194,7 @@ static void write_heads(PlotSheet *sheet, const FrameRows *rows, FrameBox *box, 
     if (!rows->heads[1])
         return;
 
-    if (guided || !part_count(rows))
+    if (rows->guides->len || !part_count(rows))
         box->top += FRAME_LINE;
     frame_small(sheet, right, box->top - FRAME_LINE / 2, FRAME_RIGHT, FRAME_SOFT, rows->heads[1]);
     if (rows->heads[0])

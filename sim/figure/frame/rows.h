@@ -26,7 +26,7 @@ typedef struct {
     const char *heads[2];              /* of the columns `more` and `words`; NULL: none */
     const char *parts[ROWS_PARTS + 1]; /* names of the parts of the bars, ended by NULL */
     const char *sides[2];              /* what values below and above 0 mean; NULL: no line at 0 */
-    GArray *guides;                    /* array of vertical FrameGuide, or NULL */
+    GArray *guides;                    /* array of vertical FrameGuide */
 } FrameRows;
 
 /* Makes an empty sheet for rows_place(). */
