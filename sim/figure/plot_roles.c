@@ -84,7 +84,6 @@ static bool assign_sets(RoleAssignment *assignment, Role role)
     const RoleRules *rules = assignment->rules;
     guint room = MIN(role == ROLE_CURVES ? rules->most_curves : rules->most_panels,
                      rules->most_parts / MAX(assignment->variants->len, 1));
-    g_free(assignment->roles->thinned);
     assignment->roles->thinned = plot_keep_worst_sets(assignment->samples, assignment->ask, rules->metric, sets,
                                                       MAX(room, FEWEST_SETS) - rules->all_nodes);
 
@@ -136,7 +135,7 @@ static bool assign_requested(RoleAssignment *assignment)
         if (assignment->of_keys[k] != ROLE_X)
             fix_key(assignment, k, (guint)place[k]);
         else if (!assignment->roles->ignored)
-            assignment->roles->ignored = g_strdup(sweep_key(samples, k)->values[place[k]].mark);
+            assignment->roles->ignored = g_intern_string(sweep_key(samples, k)->values[place[k]].mark);
     }
     return assignment->points->len ||
            query_fail(samples, SIM_ERROR_UNKNOWN, "at: the sweep has no point '%s'", ask->at);
@@ -295,7 +294,7 @@ static void let_metrics_follow_variants(RoleAssignment *assignment)
         return;
 
     assignment->of_metrics = ROLE_FOLLOWS;
-    string_reset(&roles->listed, g_strdup(listed->str));
+    roles->listed = g_intern_string(listed->str);
 }
 
 static void assign_defaults(RoleAssignment *assignment)
@@ -577,7 +576,7 @@ static void describe(RoleAssignment *assignment)
     PlotCell first = { .row = { index_at(assignment->variants, 0), index_at(assignment->points, 0) }, .set = "" };
     g_autofree char *fixed = words_of(assignment, ROLE_FIXED, &first, true);
     g_autoptr(GString) followers = g_string_new("");
-    GString *where = g_string_new(fixed), *by = g_string_new("");
+    g_autoptr(GString) where = g_string_new(fixed), by = g_string_new("");
     for (guint k = 0; k < samples->keys->len; k++) {
         if (role_in_words(assignment, k) == ROLE_CURVES && !is_told_by_count(assignment, k))
             add_part(by, ", ", curves_heading(assignment, k), "");
@@ -594,8 +593,8 @@ static void describe(RoleAssignment *assignment)
         add_part(where, "; ", "values of all nodes", "");
 
     roles->names_variant = assignment->of_variants == ROLE_FIXED;
-    roles->where = g_string_free(where, FALSE);
-    roles->by = g_string_free(by, FALSE);
+    roles->where = g_intern_string(where->str);
+    roles->by = g_intern_string(by->str);
 }
 
 /* Returns the number of the curve or panel that shows the cell; adds its name if it is new. */
@@ -746,10 +745,10 @@ static void limit(const RoleAssignment *assignment, Role role, guint most)
     keep(roles, role, kept, most);
 
     bool variants = assignment->of_variants == role && !has_key_with(assignment, role);
-    g_autofree char *of_sets = settings ? roles->thinned : NULL;
+    const char *of_sets = roles->thinned;
     if (settings)
-        roles->thinned = g_strdup_printf("%s%sThe figure shows %u of the %u settings.", of_sets ? of_sets : "",
-                                         of_sets ? " " : "", most, count);
+        roles->thinned = intern_taken(g_strdup_printf("%s%sThe figure shows %u of the %u settings.",
+                                                      of_sets ? of_sets : "", of_sets ? " " : "", most, count));
     else
         g_string_append_printf(roles->omitted, "%sOnly the first %u of %u %s are shown.",
                                roles->omitted->len ? " " : "", most, count, variants ? "variants" : "settings");
@@ -802,7 +801,7 @@ PlotRoles *plot_roles(Samples *samples, const PlotAsk *ask, const RoleRules *rul
     g_auto(GStrv) names =
         g_strv_length(roles->metrics) > 1 ? plot_metric_names(samples, ask, roles->metrics, &roles->subject) : NULL;
     if (names && !g_str_has_prefix(roles->subject, names[0]))
-        roles->listed = g_strjoinv(", ", names);
+        roles->listed = intern_taken(g_strjoinv(", ", names));
 
     RoleAssignment assignment = { .samples = samples,
                                   .ask = ask,
@@ -846,10 +845,5 @@ void plot_roles_free(PlotRoles *roles)
     g_string_free(roles->omitted, TRUE);
     g_strfreev(roles->metrics);
     g_free(roles->subject);
-    g_free(roles->listed);
-    g_free(roles->by);
-    g_free(roles->where);
-    g_free(roles->thinned);
-    g_free(roles->ignored);
     g_free(roles);
 }

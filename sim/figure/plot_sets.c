@@ -80,7 +80,8 @@ bool plot_variant_lacks_set(const Samples *samples, guint variant, const char *s
     return *set && samples_has_value(samples, load);
 }
 
-char *plot_keep_worst_sets(const Samples *samples, const PlotAsk *ask, const char *metric, GPtrArray *sets, guint most)
+const char *plot_keep_worst_sets(const Samples *samples, const PlotAsk *ask, const char *metric, GPtrArray *sets,
+                                 guint most)
 {
     guint count = sets->len;
     if (count <= most)
@@ -91,6 +92,6 @@ char *plot_keep_worst_sets(const Samples *samples, const PlotAsk *ask, const cha
     parts_keep_worst(sets, samples, decisive, most);
 
     g_autofree char *noun = measure_noun(decisive);
-    return g_strdup_printf("The figure shows the %u of %u node sets with the worst %s.", most, count,
-                           account_words(samples, noun));
+    return intern_taken(g_strdup_printf("The figure shows the %u of %u node sets with the worst %s.", most, count,
+                                        account_words(samples, noun)));
 }

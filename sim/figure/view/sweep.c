@@ -115,7 +115,7 @@ static void name_curves(const Samples *samples, PlotRoles *roles)
     }
     FOR_ITEMS (PlotCell, cell, roles->cells)
         cell->label = g_intern_string(roles->names->pdata[cell->curve]);
-    *roles->by = '\0';
+    roles->by = "";
 }
 
 #define LOG_MARGIN 1.05 /* a logarithmic axis extends beyond the marks of the variants by this factor */

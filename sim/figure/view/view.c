@@ -339,10 +339,8 @@ static void define_metric(GString *sentence, const Samples *samples, const char 
 
 void view_label_rows(PlotRoles *roles, const char *label)
 {
-    if (!label || !*label || !*roles->by)
-        return;
-
-    string_reset(&roles->by, g_strdup(label));
+    if (label && *label && *roles->by)
+        roles->by = g_intern_string(label);
 }
 
 /* The label of a variant keeps its case. */
