@@ -2,6 +2,7 @@
 /* Reads what happens on the lifelines: when processes are down, work or wait, and notes on events. */
 #include <string.h>
 
+#include "core/owner.h"
 #include "ipc/host/drops.h"
 #include "figure/sequence/chart.h"
 
@@ -463,13 +464,15 @@ static void note_slow_readers(Chart *chart, Samples *samples, gint64 run, SimTim
 void chart_read_steps(Chart *chart, Samples *samples, gint64 run, SimTime from, SimTime until)
 {
     g_autoptr(sqlite3_stmt) rows = query_new(samples, both, "i", run);
-    g_autofree Host *hosts = g_new(Host, chart->columns->len);
+    g_autoptr(Owner) owner = owner_new();
+    Host *hosts = owner_alloc(owner, Host, chart->columns->len);
     Reader reader = { .chart = chart, .from = from, .until = until, .hosts = hosts,
                       .all_calls = shows_all_calls(samples, run), .of_protocol = chart_is_of_protocol(samples, run) };
     for (guint i = 0; i < chart->columns->len; i++)
-        hosts[i] = (Host){ .actors = g_hash_table_new(NULL, NULL), .down = g_hash_table_new(NULL, NULL),
-                           .calls = g_hash_table_new(NULL, NULL), .open = g_array_new(FALSE, FALSE, sizeof(guint)),
-                           .accepting = -1, .outage = -1 };
+        hosts[i] = (Host){ .actors = owner_take(owner, g_hash_table_new(NULL, NULL)),
+                           .down = owner_take(owner, g_hash_table_new(NULL, NULL)),
+                           .calls = owner_take(owner, g_hash_table_new(NULL, NULL)),
+                           .open = owner_array(owner, guint), .accepting = -1, .outage = -1 };
     while (query_next(samples, rows)) {
         SimTime time = query_time(rows, 0);
         guint node, column;
@@ -482,10 +485,4 @@ void chart_read_steps(Chart *chart, Samples *samples, gint64 run, SimTime from, 
     }
     separate_discarded(chart);
     note_slow_readers(chart, samples, run, from, until);
-    for (guint i = 0; i < chart->columns->len; i++) {
-        g_hash_table_unref(hosts[i].actors);
-        g_hash_table_unref(hosts[i].down);
-        g_hash_table_unref(hosts[i].calls);
-        g_array_unref(hosts[i].open);
-    }
 }

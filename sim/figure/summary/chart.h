@@ -4,6 +4,7 @@
  *
  * A cell (PlotCell) is a variant at a sweep point.  A group consists of the cells with the same PlotCell.panel. */
 #pragma once
+#include "core/owner.h"
 #include "figure/view/view.h"
 
 typedef struct {
@@ -28,6 +29,7 @@ typedef struct {
     const PlotAsk *ask;
     PlotRoles *roles;
     PlotSheet *sheet;
+    Owner *owner;     /* of the arrays, also those of the panels */
     int key;          /* index of the swept key that the figure shows; -1: none */
     bool has_curves;  /* this key is on an x axis; otherwise each cell is a row */
     PlotAxis *x;      /* with curves, an axis for each of PlotRoles.x_keys; they stand side by side in each panel */

@@ -65,9 +65,9 @@ PlotSheet *plot_box(Samples *samples, const PlotAsk *ask)
 {
     g_auto(Rows) rows = { 0 };
     Quantity quantity = spread_quantity(samples, ask->x);
-    g_autoptr(GPtrArray) spreads = rows_begin(&rows, samples, ask, (RoleRules){ .metric = quantity.like })
-                                       ? empirical_of_cells(samples, rows.roles, &quantity)
-                                       : NULL;
+    const GPtrArray *spreads = rows_begin(&rows, samples, ask, (RoleRules){ .metric = quantity.like })
+                                   ? empirical_of_cells(rows.owner, samples, rows.roles, &quantity)
+                                   : NULL;
     if (!spreads)
         return NULL;
 

@@ -21,10 +21,9 @@ typedef struct {
     const PlotCurves *chart;
     PlotSheet *sheet;
     Grid grid;
-    GPtrArray *texts; /* owns the titles of the panels */
-    bool stairs;      /* the line goes right and then up from point to point */
-    bool gaps;        /* values are missing */
-    bool hollow;      /* some points are */
+    bool stairs; /* the line goes right and then up from point to point */
+    bool gaps;   /* values are missing */
+    bool hollow; /* some points are */
 } CurveWriter;
 
 static bool is_drawn(const PlotCurves *chart, const PlotCurvePoint *point)
@@ -141,10 +140,9 @@ static void add_panel(CurveWriter *writer, guint c, int look)
         return;
     }
 
-    char *title = chart->split ? plot_picture_name(roles, cell) : g_strdup(roles->titles->pdata[cell->panel]);
+    const char *title = chart->split ? intern_taken(plot_picture_name(roles, cell)) : roles->titles->pdata[cell->panel];
     bool coloured = chart->split || (roles->panels_are_variants && !roles->curves_are_keys);
     GridPanel panel = { title, coloured ? look : FRAME_INK, block, block };
-    g_ptr_array_add(writer->texts, title);
     g_array_append_val(panels, panel);
 }
 
@@ -197,15 +195,13 @@ bool curves_finish(PlotCurves *chart, PlotSheet *sheet)
     g_autoptr(GArray) panels = g_array_new(FALSE, FALSE, sizeof(GridPanel));
     g_autoptr(GArray) names = g_array_new(FALSE, TRUE, sizeof(FrameName));
     g_autoptr(GArray) points = g_array_new(FALSE, FALSE, sizeof(GridPoint));
-    g_autoptr(GPtrArray) texts = g_ptr_array_new_with_free_func(g_free);
 
     const char *of_roles = chart->roles->where;
     const char *separator = *of_roles ? "; " : "";
     g_autofree char *heading =
         chart->heading ? g_strconcat(chart->heading, separator, of_roles, NULL) : g_strdup(of_roles);
 
-    CurveWriter writer = { chart, sheet, .texts = texts,
-                           .stairs = chart->kind == CURVES_SPREAD && has_visible_steps(chart),
+    CurveWriter writer = { chart, sheet, .stairs = chart->kind == CURVES_SPREAD && has_visible_steps(chart),
                            .grid = { .x = &chart->x,
                                      .y = &chart->y,
                                      .where = heading,

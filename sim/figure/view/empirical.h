@@ -4,6 +4,7 @@
  * A cell (PlotCell) is a variant at a sweep point, for all nodes or one node set.  "Spread" in names means such a
  * distribution. */
 #pragma once
+#include "core/owner.h"
 #include "figure/view/view.h"
 
 #define EMPIRICAL_ZERO_ROOM 3.0 /* on a logarithmic axis, 0 stands this factor below the lowest power of ten */
@@ -28,7 +29,7 @@ typedef struct {
 Quantity spread_quantity(const Samples *samples, const char *name);
 
 /* Returns an Empirical * for each cell.  If no cell has values, returns NULL and sets samples->error. */
-GPtrArray *empirical_of_cells(Samples *samples, const PlotRoles *roles, const Quantity *quantity);
+GPtrArray *empirical_of_cells(Owner *owner, Samples *samples, const PlotRoles *roles, const Quantity *quantity);
 
 /* The quantile for a share from 0 to 1 (0.5: the median); NaN if there are no values. */
 double empirical_quantile(const EmpiricalValues *values, double share);

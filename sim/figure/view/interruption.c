@@ -171,7 +171,7 @@ static void read_curves(Figure *figure)
         }
 
         PlotCurve *curve = curves_of(chart, plot_cell(chart->roles, i));
-        curve->failures = curves_read_failures(chart->samples, curve->cell);
+        curves_read_failures(chart, curve);
         figure->with_deadline += has_deadline(chart->samples, curve->cell);
 
         AffectedSteps steps = affected_read(chart->samples, curve);

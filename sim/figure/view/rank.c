@@ -94,9 +94,9 @@ PlotSheet *plot_rank(Samples *samples, const PlotAsk *ask)
 {
     Quantity quantity = spread_quantity(samples, ask->x);
     g_auto(PlotCurves) chart = { .kind = CURVES_RANK };
-    g_autoptr(GPtrArray) spreads =
+    const GPtrArray *spreads =
         curves_begin(&chart, samples, ask, (RoleRules){ .most_settings = MOST_SETTINGS, .metric = quantity.like })
-            ? empirical_of_cells(samples, chart.roles, &quantity)
+            ? empirical_of_cells(chart.owner, samples, chart.roles, &quantity)
             : NULL;
     if (!spreads)
         return NULL;

@@ -14,30 +14,28 @@ void rows_clear(Rows *rows)
 {
     g_clear_pointer(&rows->roles, plot_roles_free);
     g_clear_pointer(&rows->sheet, plot_sheet_free);
-    g_clear_pointer(&rows->frame.rows, g_array_unref);
-    g_clear_pointer(&rows->frame.guides, g_array_unref);
-    g_clear_pointer(&rows->texts, g_ptr_array_unref);
+    g_clear_pointer(&rows->owner, owner_free);
 }
 
 bool rows_begin(Rows *rows, Samples *samples, const PlotAsk *ask, RoleRules rules)
 {
     rules.most_curves = rules.most_panels = rules.most_parts = MOST_ROWS;
+    Owner *owner = owner_new();
     *rows = (Rows){ .samples = samples,
                     .ask = ask,
                     .roles = plot_roles(samples, ask, &rules),
                     .extent = EXTENT_EMPTY,
-                    .frame = { .rows = g_array_new(FALSE, FALSE, sizeof(FrameRow)),
-                               .guides = marks_new(),
+                    .frame = { .rows = owner_array(owner, FrameRow),
+                               .guides = owner_array(owner, FrameGuide),
                                .form = ask->bars ? ROWS_BARS : ROWS_MARKS },
-                    .texts = g_ptr_array_new_with_free_func(g_free),
+                    .owner = owner,
                     .sheet = view_sheet(ask, rows_sheet_new(view_width(ask, false), ask->height)) };
     return rows->roles != NULL;
 }
 
 const char *rows_keep(Rows *rows, char *text)
 {
-    g_ptr_array_add(rows->texts, text);
-    return text;
+    return owner_take(rows->owner, text);
 }
 
 AxisWish rows_axis_options(Rows *rows, bool by_x)

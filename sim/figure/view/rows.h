@@ -3,6 +3,7 @@
  *
  * A cell (PlotCell) is one metric of a variant at a sweep point. */
 #pragma once
+#include "core/owner.h"
 #include "figure/frame/rows.h"
 #include "figure/view/view.h"
 
@@ -12,9 +13,9 @@ typedef struct {
     PlotRoles *roles;
     PlotSheet *sheet;
     FrameRows frame;
-    GPtrArray *texts; /* owns the texts of `frame` */
-    Extent extent;    /* of all values and intervals */
-    bool interval;    /* at least one row has an interval */
+    Owner *owner;  /* of the arrays and texts of `frame` */
+    Extent extent; /* of all values and intervals */
+    bool interval; /* at least one row has an interval */
 } Rows;
 
 /* Assigns the roles (plot_roles.h), and returns false if this fails.  Clear the rows in any case. */
