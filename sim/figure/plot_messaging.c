@@ -70,11 +70,8 @@ static GPtrArray *metrics_of_consumers(const Samples *samples)
     GPtrArray *metrics = g_ptr_array_new();
     FOR_ROWS (row, samples) {
         g_autoptr(GPtrArray) consumers = account_consumers(samples, row);
-        for (guint i = 0; consumers->len > 1 && i < consumers->len; i++) {
-            gpointer metric = (gpointer)account_metric(ACCOUNT_PROCESSED, consumers->pdata[i]);
-            if (!g_ptr_array_find(metrics, metric, NULL))
-                g_ptr_array_add(metrics, metric);
-        }
+        for (guint i = 0; consumers->len > 1 && i < consumers->len; i++)
+            intern_add_once(metrics, account_metric(ACCOUNT_PROCESSED, consumers->pdata[i]));
     }
     return metrics;
 }

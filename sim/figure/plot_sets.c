@@ -16,11 +16,8 @@ GPtrArray *plot_sets_of(const Samples *samples)
     GPtrArray *sets = g_ptr_array_new();
     for (guint m = 0; m < samples->metrics->len; m++) {
         const char *suffix = strstr(samples_metric(samples, m), SET);
-        if (!suffix || !g_str_has_suffix(suffix, "]"))
-            continue;
-        suffix = g_intern_string(suffix);
-        if (!g_ptr_array_find(sets, suffix, NULL) && !settings_hide_tier(samples, suffix))
-            g_ptr_array_add(sets, (gpointer)suffix);
+        if (suffix && g_str_has_suffix(suffix, "]") && !settings_hide_tier(samples, suffix))
+            intern_add_once(sets, suffix);
     }
     return sets;
 }

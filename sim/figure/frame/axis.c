@@ -54,9 +54,8 @@ static void take_label(PlotAxis *axis, const char *label)
     axis->unit_at_tick = *axis->scale.unit && !(axis->is_share && strchr(label, '%'));
     for (guint i = g_strv_length(words); i-- > 0 && axis->unit_at_tick;) {
         double wanted = unit_size(words[i], &other);
-        if (kind != UNIT_NONE && other == kind) {
+        if (kind != UNIT_NONE && other == kind)
             axis->scale = (Scale){ .factor = axis->scale.factor * size / wanted, .unit = g_intern_string(words[i]) };
-        }
         axis->unit_at_tick = strcmp(words[i], axis->scale.unit) != 0;
         if (*words[i])
             break;
@@ -69,10 +68,9 @@ static const char *noun_of_label(const char *label, const char *unit)
     static const char *const forms[][2] = { { " (", ")" }, { " [", "]" }, { " in ", "" }, { ", ", "" } };
     for (size_t i = 0; i < G_N_ELEMENTS(forms) && *unit; i++) {
         g_autofree char *ending = g_strconcat(forms[i][0], unit, forms[i][1], NULL);
-        if (!g_str_has_suffix(label, ending))
-            continue;
+        if (g_str_has_suffix(label, ending))
 
-        return intern_taken(g_strndup(label, strlen(label) - strlen(ending)));
+            return intern_taken(g_strndup(label, strlen(label) - strlen(ending)));
     }
     return label;
 }
@@ -93,10 +91,9 @@ const char *axis_noun_or(const PlotAxis *axis, const char *words)
 
 void axis_name_scale(PlotAxis *axis)
 {
-    g_autofree char *title = g_strconcat(axis->title, ", log\u00a0scale", NULL);
     bool is_chosen = axis->wish.label && (axis->wish.scale == AXIS_LOG || axis->wish.of_misses);
     if (axis->log && !is_chosen)
-        axis->title = g_intern_string(title);
+        axis->title = intern_taken(g_strconcat(axis->title, ", log\u00a0scale", NULL));
 }
 
 PlotAxis axis_new(const char *noun, Scale scale, const AxisWish *wish)

@@ -12,7 +12,7 @@
 /* The lifeline of a node. */
 typedef struct {
     NodeId node;
-    GPtrArray *names;           /* array of char *: names of its processes, brokers or queues */
+    GPtrArray *names;           /* interned names of its processes, brokers or queues */
     bool late;                  /* it connects when other nodes have already received data */
     bool slow;                  /* it reads so slowly that a sender must wait */
     bool sends_first;           /* it sends the first numbered message */
@@ -67,7 +67,7 @@ typedef struct {
     bool shows_transport;       /* the rows without data are always drawn, and so can have notes */
     bool calls;                 /* the notes include the socket calls */
     bool calls_omitted;         /* they include only the first calls of each kind */
-    char *selection;            /* of a protocol: sentences for the caption, each after two blanks; else NULL */
+    const char *selection;      /* of a protocol: sentences for the caption, each after two blanks; else NULL */
 } Chart;
 
 /* Returns the number by which users know a node. */

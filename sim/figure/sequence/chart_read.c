@@ -31,7 +31,6 @@ void chart_free(Chart *chart)
     g_array_unref(chart->rows);
     g_array_unref(chart->marks);
     g_array_unref(chart->numbers);
-    g_free(chart->selection);
     g_free(chart);
 }
 
@@ -41,7 +40,7 @@ guint chart_column(Chart *chart, guint node, bool add)
         if (chart_column_at(chart, i)->node == node) return i;
     if (!add) return G_MAXUINT;
     ChartColumn *column = g_new(ChartColumn, 1);
-    *column = (ChartColumn){ .node = node, .names = g_ptr_array_new_with_free_func(g_free) };
+    *column = (ChartColumn){ .node = node, .names = g_ptr_array_new() };
     g_ptr_array_add(chart->columns, column);
     return chart->columns->len - 1;
 }

@@ -2,6 +2,7 @@
 /* Reads what happens on the lifelines: when processes are down, work or wait, and notes on events. */
 #include <string.h>
 
+#include "core/intern.h"
 #include "core/owner.h"
 #include "ipc/host/drops.h"
 #include "figure/sequence/chart.h"
@@ -59,12 +60,6 @@ static bool any_outage_lasts(const Reader *reader)
     return false;
 }
 
-static void add_name(ChartColumn *column, const char *name)
-{
-    if (!g_ptr_array_find_with_equal_func(column->names, name, g_str_equal, NULL))
-        g_ptr_array_add(column->names, g_strdup(name));
-}
-
 static void actor_turn(Reader *reader, SimTime time, guint column, const char *name, const char *event)
 {
     Host *host = &reader->hosts[column];
@@ -73,7 +68,7 @@ static void actor_turn(Reader *reader, SimTime time, guint column, const char *n
                  g_str_has_suffix(event, "stopped");
     gpointer known = (gpointer)g_intern_string(name);
     if (g_hash_table_add(host->actors, known) && time <= reader->until)
-        add_name(chart_column_at(reader->chart, column), name);
+        intern_add_once(chart_column_at(reader->chart, column)->names, name);
     if (up) g_hash_table_remove(host->down, known);
     else if (crash) g_hash_table_add(host->down, known);
     if (crash && g_hash_table_size(host->down) == g_hash_table_size(host->actors))
@@ -248,7 +243,7 @@ static void name_by_object(ChartColumn *column, const char *event, const char *o
     bool broker = g_str_has_prefix(event, "amqp."), queue = g_str_has_prefix(event, "q.");
     if (!*object || (!broker && !queue)) return;
     g_autofree char *name = g_strndup(object, broker ? strcspn(object, ".") : strlen(object));
-    add_name(column, name);
+    intern_add_once(column->names, name);
 }
 
 /* A lifeline names its queue manager first, and then no queues. */
@@ -260,7 +255,7 @@ static void name_by_manager(Reader *reader, guint column, const char *manager)
         g_ptr_array_set_size(names, 0);
 
     if (!g_ptr_array_find_with_equal_func(names, manager, g_str_equal, NULL))
-        g_ptr_array_insert(names, host->has_manager ? -1 : 0, g_strdup(manager));
+        g_ptr_array_insert(names, host->has_manager ? -1 : 0, (gpointer)g_intern_string(manager));
     host->has_manager = true;
 }
 

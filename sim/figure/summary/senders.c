@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* One value for a caller and a producer describes neither, so figures of the account show each sender alone. */
+#include "core/each.h"
 #include "figure/summary/chart.h"
 #include "report/stored/account.h"
 
@@ -9,9 +10,8 @@ static GPtrArray *senders_of_curve(const PlotRoles *roles, guint first, guint en
     for (guint i = first; i < end; i++) {
         const PlotCell *cell = plot_cell(roles, i);
         g_autoptr(GPtrArray) senders = account_senders(roles->samples, cell->row);
-        for (guint s = 0; s < senders->len; s++)
-            if (!g_ptr_array_find(all, senders->pdata[s], NULL))
-                g_ptr_array_add(all, senders->pdata[s]);
+        FOR_POINTERS (const char, sender, senders)
+            intern_add_once(all, sender);
     }
 
     if (!all->len)

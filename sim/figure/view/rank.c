@@ -139,9 +139,8 @@ PlotSheet *plot_rank(Samples *samples, const PlotAsk *ask)
     plot_sheet_explain(sheet, "A mark shows the highest value.");
     g_autofree char *above = explain_above_limit(&chart, sheet, &quantity, spreads);
     chart.heading = above;
-    if (quantity.limit > 0 && values.most > quantity.limit * chart.y.scale.factor && !chart.y.wish.label) {
+    if (quantity.limit > 0 && values.most > quantity.limit * chart.y.scale.factor && !chart.y.wish.label)
         chart.y.title = intern_taken(g_strconcat(chart.y.noun, " (offered load, %)", NULL));
-    }
     RunCount runs = view_runs(chart.roles, NULL);
     g_string_assign(sheet->statistics, "One run.");
     if (quantity.per == PER_RUN)

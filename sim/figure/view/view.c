@@ -363,8 +363,8 @@ void view_describe(PlotSheet *sheet, const char *what, const char *by, const Plo
     if (by)
         g_string_append_printf(text, " versus %s", by);
 
-    g_autofree char *topic = g_strconcat(sheet->topic ? sheet->topic : "", sheet->topic ? "; " : "", text->str, NULL);
-    sheet->topic = g_intern_string(topic);
+    sheet->topic =
+        intern_taken(g_strconcat(sheet->topic ? sheet->topic : "", sheet->topic ? "; " : "", text->str, NULL));
 
     if (*roles->by)
         g_string_append_printf(text, ", by %s", roles->by);
