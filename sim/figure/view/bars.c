@@ -129,8 +129,7 @@ PlotSheet *rows_of_parts(Rows *rows)
         rows->frame.parts[k] = total->parts[k].name;
     rows->frame.heads[1] = "total";
 
-    marks_add(rows->frame.guides, samples, rows->ask, total->per ? "" : total->metric, axis, true);
-    marks_extend(rows->frame.guides, axis, true, &rows->extent);
+    marks_add(rows->frame.guides, samples, rows->ask, total->per ? "" : total->metric, axis, true, &rows->extent);
     axis_fit(axis, &rows->extent, false, rows->sheet, samples);
 
     view_describe(rows->sheet, axis->noun, NULL, rows->roles, NULL);

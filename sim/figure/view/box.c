@@ -39,8 +39,7 @@ static void fit_axis(Rows *rows, const Quantity *quantity)
         plot_sheet_explain(rows->sheet, "An arrow marks a whisker that extends beyond the axis.");
     }
 
-    marks_add(rows->frame.guides, rows->samples, rows->ask, quantity_metric(quantity), axis, true);
-    marks_extend(rows->frame.guides, axis, true, &shown);
+    marks_add(rows->frame.guides, rows->samples, rows->ask, quantity_metric(quantity), axis, true, &shown);
 
     double start = shown.least / LOG_AXIS_MARGIN;
     axis->zero = log && shown.least == 0 && shown.most > 0 && !axis->wish.range_key;

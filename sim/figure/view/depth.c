@@ -80,7 +80,7 @@ static void fit_x(PlotCurves *chart, PlotSheet *sheet, const Extent *depths)
     double margin = depths->most > depths->least ? X_MARGIN * (depths->most - depths->least) : 1;
     double right = depths->most > depths->least ? 0 : margin;
     axis_span(&chart->x, depths->least - margin, depths->most + right, false, depths, sheet, chart->samples);
-    marks_add(chart->guides, chart->samples, chart->ask, "", &chart->x, true);
+    marks_add(chart->guides, chart->samples, chart->ask, "", &chart->x, true, NULL);
 }
 
 PlotSheet *plot_depth(Samples *samples, const PlotAsk *ask)

@@ -247,8 +247,7 @@ PlotSheet *plot_differences(Samples *samples, const PlotAsk *ask)
     if (pairs.most)
         view_statistics(rows.sheet, pairs, rows.interval ? "horizontal lines" : NULL);
 
-    marks_add(rows.frame.guides, samples, ask, "", &rows.frame.axis, true);
-    marks_extend(rows.frame.guides, &rows.frame.axis, true, &rows.extent);
+    marks_add(rows.frame.guides, samples, ask, "", &rows.frame.axis, true, &rows.extent);
 
     if (pairs.most > 1)
         explain_marks(rows.sheet, tests, rows.interval);

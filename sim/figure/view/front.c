@@ -172,8 +172,7 @@ static void fit_axis(Front *front, bool vertical, double ceiling)
     }
 
     double least = all.least; /* a line below the values must not make the axis logarithmic, which would crowd them */
-    marks_add(front->guides, front->samples, ask, metric, axis, !vertical);
-    marks_extend(front->guides, axis, !vertical, &all);
+    marks_add(front->guides, front->samples, ask, metric, axis, !vertical, &all);
 
     bool wide =
         all.least > 0 && all.most > (vertical ? LOG_SCALE_RATIO : 3 * LOG_SCALE_RATIO) * least && !axis->is_share;

@@ -202,10 +202,8 @@ static void set_axes(PlotCurves *chart, PlotSheet *sheet)
 {
     chart->y = axis_new("receivers that miss a publication or get it late", measure_scale("delivery_ratio", 1),
                         &chart->ask->y_axis);
-    marks_add(chart->guides, chart->samples, chart->ask, "", &chart->y, false);
-
     Extent shares = curves_extent(chart, EXTENT_MEANS, chart->y.scale.factor);
-    marks_extend(chart->guides, &chart->y, false, &shares);
+    marks_add(chart->guides, chart->samples, chart->ask, "", &chart->y, false, &shares);
     axis_span(&chart->y, 0, axis_end(shares.most), false, &shares, sheet, chart->samples);
     if (!chart->y.wish.range_key && !chart->y.log)
         chart->y.step = chart->y.high / 2;

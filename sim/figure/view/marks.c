@@ -21,11 +21,6 @@ typedef struct {
     bool vertical;
 } GuideBuilder;
 
-static FrameGuide *guide_at(const GArray *guides, guint i)
-{
-    return &g_array_index(guides, FrameGuide, i);
-}
-
 GArray *marks_new(void)
 {
     return g_array_new(FALSE, FALSE, sizeof(FrameGuide));
@@ -157,7 +152,7 @@ static void add_goals(const GuideBuilder *marking, const char *metric)
     }
 
     for (guint i = 0; i < goals->len && goals->len <= MOST_GOALS; i++)
-        add(marking, *guide_at(goals, i));
+        add(marking, g_array_index(goals, FrameGuide, i));
 }
 
 static void add_value(const GuideBuilder *marking, const PlotLine *line, bool asked)
@@ -186,7 +181,7 @@ static void add_automatic(const GuideBuilder *marking, const char *metric)
 }
 
 void marks_add(GArray *guides, Samples *samples, const PlotAsk *ask, const char *list, const PlotAxis *axis,
-               bool vertical)
+               bool vertical, Extent *values)
 {
     GuideBuilder marking = { guides, samples, ask, axis, vertical };
     bool automatic;
@@ -210,6 +205,9 @@ void marks_add(GArray *guides, Samples *samples, const PlotAsk *ask, const char 
             if (strcmp(line->metric, *metric) == 0)
                 add_value(&marking, line, true);
     }
+
+    if (values)
+        marks_extend(guides, axis, vertical, values);
 }
 
 void marks_extend(const GArray *guides, const PlotAxis *axis, bool vertical, Extent *values)
@@ -250,7 +248,7 @@ void marks_finish(GArray *guides, const PlotAsk *ask, const PlotAxis *x, const P
         marks_warn_unused(guides, ask, sheet);
 
     for (guint i = 0; i < guides->len;) {
-        const FrameGuide *guide = guide_at(guides, i);
+        const FrameGuide *guide = &g_array_index(guides, FrameGuide, i);
         double share = axis_share(guide->vertical ? x : y, guide->at);
         bool inside = share >= -1e-9 && share <= 1 + 1e-9;
         const char *style = guide->floor ? " (grey line)" : " (dashed line)";

@@ -112,9 +112,8 @@ PlotSheet *plot_rank(Samples *samples, const PlotAsk *ask)
 
     Extent values = curves_extent(&chart, EXTENT_MEANS, chart.y.scale.factor),
            ranks = curves_extent(&chart, EXTENT_X, 1);
-    marks_add(chart.guides, samples, ask, quantity_metric(&quantity), &chart.y, false);
-    marks_add(chart.guides, samples, ask, "", &chart.x, true);
-    marks_extend(chart.guides, &chart.y, false, &values);
+    marks_add(chart.guides, samples, ask, quantity_metric(&quantity), &chart.y, false, &values);
+    marks_add(chart.guides, samples, ask, "", &chart.x, true, NULL);
     formulas_extend(ask, &chart.x, ranks, &chart.y, values.most > LOG_SCALE_RATIO * values.least, &values);
 
     if (chart.y.is_share && values.most <= SMALL_SHARES)

@@ -163,8 +163,7 @@ static void finish_means(Rows *rows, const GArray *means, bool prefers_log)
     view_statistics(rows->sheet, view_runs(rows->roles, rows->roles->metrics[0]),
                     rows->interval ? "horizontal lines" : NULL);
 
-    marks_add(rows->frame.guides, rows->samples, rows->ask, rows->ask->y, axis, true);
-    marks_extend(rows->frame.guides, axis, true, &rows->extent);
+    marks_add(rows->frame.guides, rows->samples, rows->ask, rows->ask->y, axis, true, &rows->extent);
     if (rows->ask->bars)
         axis_fit_bars(axis, &rows->extent, rows->sheet, rows->samples);
     else

@@ -18,7 +18,7 @@ static RoleRules rules_along(int key)
 static void set_x(PlotCurves *chart, PlotSheet *sheet, const SweepKey *key)
 {
     Extent x = curves_extent(chart, EXTENT_X, chart->x.scale.factor);
-    marks_add(chart->guides, chart->samples, chart->ask, key->key, &chart->x, true);
+    marks_add(chart->guides, chart->samples, chart->ask, key->key, &chart->x, true, NULL);
     axis_fit_key(&chart->x, &x, sheet, chart->samples);
 }
 
@@ -223,8 +223,7 @@ static PlotSheet *draw_tradeoff(Samples *samples, const PlotAsk *ask, const Plot
     PlotSheet *sheet = curves_of_metrics(&chart);
 
     Extent extent = visible_extent(&chart), marked = extent;
-    marks_add(chart.guides, samples, ask, ask->x, &chart.x, true);
-    marks_extend(chart.guides, &chart.x, true, &marked);
+    marks_add(chart.guides, samples, ask, ask->x, &chart.x, true, &marked);
     if (plain && chart.x.wish.scale == AXIS_LOG) /* whole decades would crowd the marks even more */
         axis_span(&chart.x, marked.least_positive / LOG_MARGIN, marked.most * LOG_MARGIN, true, &marked, sheet,
                   samples);

@@ -111,9 +111,10 @@ GArray *marks_new(void);
 bool marks_are_automatic(const PlotAsk *ask);
 
 /* Adds the lines across an axis that shows a `list` of metrics, maybe "".  A line of the scenario that an earlier
- * call has added is not added again, so call it first for the axis of the values. */
+ * call has added is not added again, so call it first for the axis of the values.  Then extends `values` as
+ * marks_extend() does, unless that is NULL. */
 void marks_add(GArray *guides, Samples *samples, const PlotAsk *ask, const char *list, const PlotAxis *axis,
-               bool vertical);
+               bool vertical, Extent *values);
 
 /* Adds the lines across this axis to `values`, if the scenario names them or the axis grows only a little.  With a
  * written range it adds none, because a line outside the range is no clipped value. */
