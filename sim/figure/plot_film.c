@@ -2,6 +2,7 @@
 #include <math.h>
 
 #include "figure/plot_parts.h"
+#include "figure/view/view.h"
 
 enum { MOST_NODES = 2000, MOST_LINKS = 8000 };
 
@@ -33,8 +34,7 @@ PlotSheet *plot_film(Samples *samples, const PlotAsk *ask)
     g_autoptr(PlotRoles) roles = NULL;
     g_autoptr(GPtrArray) pictures = plot_pictures(samples, ask, &roles);
     if (!pictures) return NULL;
-    double usual_width = pictures->len > 1 ? PLOT_TWO_COLUMNS : PLOT_ONE_COLUMN;
-    PlotSheet *sheet = plot_sheet_new("film.gp", ask->width > 0 ? ask->width : usual_width, 0, "see film.gp");
+    PlotSheet *sheet = plot_sheet_new("film.gp", view_width(ask, pictures->len > 1), 0, "see film.gp");
     plot_roles_tell(roles, sheet);
     double last = 1, nodes = 1;
     for (guint i = 0; i < pictures->len; i++) {

@@ -350,12 +350,11 @@ static int by_harm(gconstpointer a, gconstpointer b, gpointer data)
 static void sort_worst_first(const RoleAssignment *assignment, const char *metric)
 {
     const SweepKey *key = sweep_key(assignment->samples, assignment->rules->x[0]);
-    const MetricName *known = measure_find(metric);
     g_autofree double *harm = g_new0(double, key->count);
     FOR_ITEMS (const guint, variant, assignment->variants)
         FOR_ITEMS (const guint, point, assignment->points) {
             double value = samples_value(assignment->samples, (RowId){ *variant, *point }, metric);
-            harm[key->places[*point]] += known && known->better == BETTER_HIGHER ? -value : value;
+            harm[key->places[*point]] += measure_better(metric) == BETTER_HIGHER ? -value : value;
         }
 
     g_array_sort_with_data(assignment->points, by_harm, &(WorstFirstOrder){ key, harm });

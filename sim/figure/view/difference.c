@@ -21,10 +21,7 @@ static void name_difference(Rows *rows)
         [BETTER_LOWER] = { "better", "worse" },
     };
     const PlotRoles *roles = rows->roles;
-    const MetricName *metric = measure_find(rows->ask->y);
-    const char *const *sides = words[metric ? metric->better : BETTER_NEITHER];
-    if (rows->frame.axis.missed)
-        sides = words[BETTER_LOWER];
+    const char *const *sides = words[rows->frame.axis.missed ? BETTER_LOWER : measure_better(rows->ask->y)];
 
     rows->frame.heads[1] = sides == words[BETTER_NEITHER] ? "higher" : "better";
 

@@ -390,9 +390,8 @@ void plot_front_explain_winner(PlotSheet *sheet, const char *name)
 
 bool plot_front_suits(const PlotAsk *ask, const PlotRoles *roles)
 {
-    const MetricName *x = measure_find(ask->x), *y = measure_find(ask->y);
-    return roles->cells->len > 1 && !roles->has_sets && !ask->misses && x && y && x->better != BETTER_NEITHER &&
-           y->better != BETTER_NEITHER;
+    return roles->cells->len > 1 && !roles->has_sets && !ask->misses && measure_better(ask->x) != BETTER_NEITHER &&
+           measure_better(ask->y) != BETTER_NEITHER;
 }
 
 static bool is_delivery_ratio(const char *metric)

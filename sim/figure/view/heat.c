@@ -208,8 +208,7 @@ static void fit_values(Heat *heat, const PlotAsk *ask, PlotSheet *sheet)
     else
         axis_span(value, shown.least, shown.most, false, &shown, NULL, heat->samples);
 
-    const MetricName *known = measure_find(ask->y);
-    heat->classes = value->is_share && !value->missed && known && known->better == BETTER_HIGHER && !wish.range_key &&
+    heat->classes = value->is_share && !value->missed && measure_better(ask->y) == BETTER_HIGHER && !wish.range_key &&
                     !ask->stacked && class_of(shown.most) > MAX(class_of(shown.least), 1);
 
     for (guint i = 0; heat->classes && i < G_N_ELEMENTS(classes); i++) {
