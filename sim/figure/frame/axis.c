@@ -69,7 +69,6 @@ static const char *noun_of_label(const char *label, const char *unit)
     for (size_t i = 0; i < G_N_ELEMENTS(forms) && *unit; i++) {
         g_autofree char *ending = g_strconcat(forms[i][0], unit, forms[i][1], NULL);
         if (g_str_has_suffix(label, ending))
-
             return intern_taken(g_strndup(label, strlen(label) - strlen(ending)));
     }
     return label;
@@ -456,10 +455,9 @@ static int first_decade(const PlotAxis *axis, double length, bool horizontal)
     if (!axis->zero)
         return power;
 
-    g_autoptr(GArray) tried = g_array_new(FALSE, FALSE, sizeof(AxisTick));
     while (++power + 1 <= log10(axis->high)) {
-        add_tick(tried, axis, pow(10, power));
-        if (are_apart(&(AxisTick){ axis->low, "0" }, tick_at(tried, tried->len - 1), axis, length, horizontal))
+        AxisTick tried = tick_of(axis, pow(10, power));
+        if (are_apart(&(AxisTick){ axis->low, "0" }, &tried, axis, length, horizontal))
             break;
     }
     return power;

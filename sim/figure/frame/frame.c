@@ -199,10 +199,8 @@ void frame_bound_on(PlotSheet *sheet, const PlotAxis *axis, double x, double y, 
     else
         put(sheet, "arrow", (double[6]){ x + start, y, x + end, y, colour }, "");
 
-    if (axis->missed)
-        plot_sheet_explain(sheet, "A share of misses with an arrow is an upper bound.");
-    else
-        plot_sheet_explain(sheet, "A mark with an arrow is a lower bound.");
+    plot_sheet_explain(sheet, axis->missed ? "A share of misses with an arrow is an upper bound."
+                                           : "A mark with an arrow is a lower bound.");
 }
 
 void frame_fill(PlotSheet *sheet, const FrameBox *box, uint32_t rgb)

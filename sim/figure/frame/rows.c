@@ -77,12 +77,11 @@ static Columns divide_width(const PlotSheet *sheet, const FrameRows *rows, Frame
 {
     Columns room = { 0, head_width(rows->heads[0]), head_width(rows->heads[1]) };
     FOR_ITEMS (const FrameRow, row, rows->rows) {
-        if (!row->words && frame_width(row->name) < SHORT_TITLE_SHARE * sheet->width)
+        if (row->words || frame_width(row->name) < SHORT_TITLE_SHARE * sheet->width)
             room.names = fmax(room.names, frame_width(row->name));
         if (!row->words)
             continue;
 
-        room.names = fmax(room.names, frame_width(row->name));
         room.more = fmax(room.more, row->more ? frame_width(row->more) : 0);
         room.words = fmax(room.words, frame_width(words_use_row(rows, row) ? "00.0" : row->words));
     }

@@ -66,15 +66,13 @@ Estimate axis_estimate(const PlotAxis *axis, Estimate share)
     if (!axis->missed)
         return share;
 
-    double low = share.low, missed = 1 - share.value;
-    share.value = 100 * fabs(missed) <= EQUAL ? 0 : missed;
-    share.low = share.high > 1 ? 0 : 1 - share.high;
-    share.high = 1 - low;
-
-    double least = share.least;
-    share.least = 1 - share.most;
-    share.most = 1 - least;
-    return share;
+    Estimate missed = share;
+    missed.value = 100 * fabs(1 - share.value) <= EQUAL ? 0 : 1 - share.value;
+    missed.low = share.high > 1 ? 0 : 1 - share.high;
+    missed.high = 1 - share.low;
+    missed.least = 1 - share.most;
+    missed.most = 1 - share.least;
+    return missed;
 }
 
 static void fit_missed(PlotAxis *axis, const Extent *means, const Extent *bands, PlotSheet *sheet)

@@ -40,9 +40,7 @@ struct Pen {
 
 Pen *pen_new(void)
 {
-    Pen *pen = g_new(Pen, 1);
-    *pen = (Pen){ g_array_new(FALSE, FALSE, sizeof(Mark)) };
-    return pen;
+    return g_memdup2(&(Pen){ g_array_new(FALSE, FALSE, sizeof(Mark)) }, sizeof(Pen));
 }
 
 static void add(Pen *pen, int layer, int level, Mark mark)

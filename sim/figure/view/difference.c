@@ -49,16 +49,14 @@ static Estimate difference_of(const Finding *finding)
     return (has_losing_bound ? finding->of_bounds : finding->paired).difference;
 }
 
-static Estimate shown_difference(const Rows *rows, const Finding *finding)
+/* Never gives -0. */
+static Estimate negated(Estimate difference)
 {
-    Estimate difference = difference_of(finding);
-    Estimate shown = difference;
-    if (rows->frame.axis.missed) {
-        shown.value = 0 - difference.value; /* never -0 */
-        shown.low = 0 - difference.high;
-        shown.high = 0 - difference.low;
-    }
-    return shown;
+    Estimate opposite = difference;
+    opposite.value = 0 - difference.value;
+    opposite.low = 0 - difference.high;
+    opposite.high = 0 - difference.low;
+    return opposite;
 }
 
 /* ---- what `compare` says about the metric ---- */
@@ -101,12 +99,13 @@ static void set_difference(Rows *rows, FrameRow *row, const Finding *finding)
 {
     double value = estimate_of(rows, finding, finding->rows.other).value;
     double base = estimate_of(rows, finding, finding->rows.base).value;
+    Estimate difference = difference_of(finding);
     if (rows->frame.axis.missed) {
         value = 1 - value;
         base = 1 - base;
+        difference = negated(difference);
     }
 
-    Estimate difference = shown_difference(rows, finding);
     Estimate drawn = digits_scaled(difference, rows->frame.axis.scale.factor);
     row->value = drawn.value;
     row->low = drawn.low;

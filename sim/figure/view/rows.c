@@ -275,11 +275,9 @@ static GPtrArray *sections_of(Samples *samples, const char *y)
     const GPtrArray *sections = settings_shared(samples, NULL)->sections;
     g_auto(GStrv) names = plot_names(samples, "metric");
 
-    for (guint i = 0; i < sections->len; i++) {
-        const char *name = ((const Section *)sections->pdata[i])->name;
-        g_autofree char *metric = g_strdup_printf("%s%s]", start, name ? name : "");
-        bool new = samples_find(samples->metrics, metric) >= 0 && samples_find(found, metric) < 0;
-        if (new)
+    FOR_POINTERS (const Section, section, sections) {
+        g_autofree char *metric = g_strdup_printf("%s%s]", start, section->name ? section->name : "");
+        if (samples_find(samples->metrics, metric) >= 0 && samples_find(found, metric) < 0)
             g_ptr_array_add(found, g_steal_pointer(&metric));
     }
 

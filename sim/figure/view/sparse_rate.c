@@ -137,11 +137,9 @@ static void divide_evenly(RateStep *steps, int first, int end, int joined)
     double rate = sum_of(steps, first, end) / length;
     int reach = (int)fmin(0.5 / rate, length / (3.0 * parts)); /* half the distance between two completions */
 
-    for (int part = 1, start = first; part <= parts; part++) {
-        int next = part < parts ? best_border(steps, first, first + part * length / parts, reach, rate) : end;
-        steps[start].begins = true;
-        start = next;
-    }
+    steps[first].begins = true;
+    for (int part = 1; part < parts; part++)
+        steps[best_border(steps, first, first + part * length / parts, reach, rate)].begins = true;
 }
 
 /* Like divide_evenly(), but a part ends where a failure starts or ends, unless this leaves too short a part. */

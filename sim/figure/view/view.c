@@ -324,11 +324,7 @@ static void define_metric(GString *sentence, const Samples *samples, const char 
 {
     g_autofree char *declared = definition_of(metric);
     const char *definition = account_words(samples, declared);
-    if (!definition)
-        return;
-
-    const MetricName *known = measure_find(metric);
-    if (g_str_equal(metric, "delivery_ratio") || metric_is_delivery_latency(known))
+    if (!definition || g_str_equal(metric, "delivery_ratio") || metric_is_delivery_latency(measure_find(metric)))
         return;
 
     if (follows_name && !strchr(definition, ':'))
