@@ -114,9 +114,7 @@ static void a_chart_does_not_fold_across_a_failure(void)
         g_autoptr(Chart) chart = chart_new(samples, 1);
         g_array_append_vals(chart->marks, &one->mark, 1);
         for (SimTime sent = 10; sent <= 30; sent += 10) {
-            ChartRow row = {
-                .begin = sent, .end = sent + 5, .to = 1, .text = g_strdup("call"), .plain = g_strdup("call")
-            };
+            ChartRow row = { .begin = sent, .end = sent + 5, .to = 1, .text = "call", .plain = "call" };
             g_array_append_val(chart->rows, row);
         }
 

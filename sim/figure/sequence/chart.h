@@ -18,15 +18,16 @@ typedef struct {
     bool sends_first;           /* it sends the first numbered message */
 } ChartColumn;
 
-/* A row of the chart: an arrow, a note without an arrow, or a box that replaces many rows. */
+/* A row of the chart: an arrow, a note without an arrow, or a box that replaces many rows.  Its texts are
+ * interned or literal. */
 typedef struct {
     SimTime begin;              /* time at which the message was sent */
     SimTime end;                /* time at which the message arrived or was lost */
     guint from, to;             /* columns of sender and receiver; if they are equal, there is no arrow */
     enum { CHART_ARRIVED, CHART_LOST, CHART_IN_FLIGHT } fate;
-    char *text;                 /* for example "deliver #506" */
-    char *plain;                /* `text` without the number, for example "deliver" */
-    char *tail;                 /* second line of text in a box that replaces rows; NULL for other rows */
+    const char *text;           /* for example "deliver #506" */
+    const char *plain;          /* `text` without the number, for example "deliver" */
+    const char *tail;           /* second line of text in a box that replaces rows; NULL for other rows */
     guint packets;
     guint discarded;            /* packets that arrived, but found no connection; the row then counts as lost */
     guint cycle;                /* if the row is a box for a repeated sequence: length of the sequence, in rows */

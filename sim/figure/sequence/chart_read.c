@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "core/each.h"
-#include "core/strv.h"
+#include "core/intern.h"
 #include "figure/sequence/chart.h"
 
 #include <math.h>
@@ -19,9 +19,6 @@ static void column_free(gpointer data)
 static void row_clear(gpointer data)
 {
     ChartRow *row = data;
-    g_free(row->text);
-    g_free(row->plain);
-    g_free(row->tail);
     if (row->notes) g_ptr_array_unref(row->notes);
 }
 
@@ -136,7 +133,7 @@ static const char payload[] = "data";           /* text that the chart shows for
 void chart_set_packets(ChartRow *row, guint packets)
 {
     row->packets = packets;
-    string_reset(&row->text, packets > 1 ? g_strdup_printf("%s ×%u", row->plain, packets) : g_strdup(row->plain));
+    row->text = packets > 1 ? intern_taken(g_strdup_printf("%s ×%u", row->plain, packets)) : row->plain;
 }
 
 /* Adds the row of a packet.  Packets with the same label, times and lifelines share one arrow, such as "deliver ×3".  A
@@ -151,14 +148,12 @@ static void add_packet(Chart *chart, ChartRow *row)
             continue;
         bool continues = strcmp(row->plain, payload) == 0, continued = strcmp(earlier->plain, payload) == 0;
         if (continued && !continues) {
-            row_clear(earlier);
             *earlier = *row;
             return;
         }
         if (!continues && strcmp(earlier->plain, row->plain) != 0) continue;
         if (continued == continues)
             chart_set_packets(earlier, earlier->packets + 1);
-        row_clear(row);
         return;
     }
     g_array_append_val(chart->rows, *row);
@@ -196,8 +191,8 @@ static void read_packet(Chart *chart, sqlite3_stmt *packet, const ChartPart *par
     row.fate = lost ? CHART_LOST : arrived ? CHART_ARRIVED : CHART_IN_FLIGHT;
     row.is_tcp = !label && is_known;
     if (row.is_tcp) label = g_strdup(of_transport[known][1]);
-    row.text = label ? short_label(label) : g_utf8_make_valid(kind, -1);
-    row.plain = plain_text(row.text);
+    row.text = intern_taken(label ? short_label(label) : g_utf8_make_valid(kind, -1));
+    row.plain = intern_taken(plain_text(row.text));
     g_auto(GStrv) words = g_strsplit(row.text, " ", 2);
     row.transport = carries_nothing && !lost;
     row.empty = carries_nothing;

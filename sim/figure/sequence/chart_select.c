@@ -133,9 +133,9 @@ static void leave_out_other_traffic(Chart *chart, const bool *pairs, guint first
                              .end = row.begin,
                              .from = MIN(row.from, row.to),
                              .to = MAX(row.from, row.to),
-                             .text = g_strdup("further messages"),
-                             .plain = g_strdup("further messages"),
-                             .tail = g_strdup("from here on not shown"),
+                             .text = "further messages",
+                             .plain = "further messages",
+                             .tail = "from here on not shown",
                              .packets = *count,
                              .is_final = true };
             g_array_append_val(later, box);
@@ -146,8 +146,8 @@ static void leave_out_other_traffic(Chart *chart, const bool *pairs, guint first
                               .end = row.end,
                               .from = row.to,
                               .to = row.to,
-                              .text = g_strdup(""),
-                              .plain = g_strdup(""),
+                              .text = "",
+                              .plain = "",
                               .notes = g_ptr_array_ref(row.notes),
                               .bad = row.bad };
             g_array_append_val(later, note);

@@ -158,8 +158,7 @@ static ChartRow *row_ending(Chart *chart, SimTime time, guint column, bool call)
     if (without_data && chart->shows_transport)
         return without_data;
 
-    ChartRow note = { .begin = time, .end = time, .from = column, .to = column, .text = g_strdup(""),
-                      .plain = g_strdup("") };
+    ChartRow note = { .begin = time, .end = time, .from = column, .to = column, .text = "", .plain = "" };
     guint at = chart->rows->len;
     while (at > 0 && chart_row(chart, at - 1)->begin > time - call) at--;
     g_array_insert_val(chart->rows, at, note);
@@ -206,8 +205,6 @@ static void split_row(Chart *chart, guint index)
 {
     ChartRow *accepted = chart_row(chart, index);
     ChartRow lost = *accepted;
-    lost.text = NULL;
-    lost.plain = g_strdup(accepted->plain);
     lost.notes = NULL;
     chart_set_packets(&lost, accepted->discarded);
 
