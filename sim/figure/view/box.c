@@ -64,9 +64,10 @@ PlotSheet *plot_box(Samples *samples, const PlotAsk *ask)
 {
     g_auto(Rows) rows = { 0 };
     Quantity quantity = spread_quantity(samples, ask->x);
-    const GPtrArray *spreads = rows_begin(&rows, samples, ask, (RoleRules){ .metric = quantity.like })
-                                   ? empirical_of_cells(rows.owner, samples, rows.roles, &quantity)
-                                   : NULL;
+    if (!rows_begin(&rows, samples, ask, (RoleRules){ .metric = quantity.like }))
+        return NULL;
+
+    const GPtrArray *spreads = empirical_of_cells(rows.owner, samples, rows.roles, &quantity);
     if (!spreads)
         return NULL;
 

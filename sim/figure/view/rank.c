@@ -94,10 +94,10 @@ PlotSheet *plot_rank(Samples *samples, const PlotAsk *ask)
 {
     Quantity quantity = spread_quantity(samples, ask->x);
     g_auto(PlotCurves) chart = { .kind = CURVES_RANK };
-    const GPtrArray *spreads =
-        curves_begin(&chart, samples, ask, (RoleRules){ .most_settings = MOST_SETTINGS, .metric = quantity.like })
-            ? empirical_of_cells(chart.owner, samples, chart.roles, &quantity)
-            : NULL;
+    if (!curves_begin(&chart, samples, ask, (RoleRules){ .most_settings = MOST_SETTINGS, .metric = quantity.like }))
+        return NULL;
+
+    const GPtrArray *spreads = empirical_of_cells(chart.owner, samples, chart.roles, &quantity);
     if (!spreads)
         return NULL;
 
