@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "core/each.h"
+#include "core/owner.h"
 #include "figure/font.h"
 #include "report/format/table.h"
 
@@ -26,23 +27,18 @@ struct Canvas {
     double paper_width, paper_height;       /* mm; height 0: that of the drawing */
     GArray *layers;             /* array of Layer, the lowest first */
     GString *values;
+    Owner *owner;               /* of the canvas and all its parts */
 };
-
-static void clear_layer(gpointer data)
-{
-    Layer *layer = data;
-    g_string_free(layer->svg, TRUE);
-    g_string_free(layer->rows, TRUE);
-}
 
 Canvas *canvas_new(double width)
 {
-    Canvas *canvas = g_new0(Canvas, 1);
+    Owner *owner = owner_new();
+    Canvas *canvas = owner_alloc(owner, Canvas, 1);
+    canvas->owner = owner;
     canvas->width = width;
     canvas->paper_width = width > 100 * CANVAS_MM ? PLOT_TWO_COLUMNS : PLOT_ONE_COLUMN;
-    canvas->layers = g_array_new(FALSE, FALSE, sizeof(Layer));
-    g_array_set_clear_func(canvas->layers, clear_layer);
-    canvas->values = g_string_new("");
+    canvas->layers = owner_array(owner, Layer);
+    canvas->values = owner_string(owner, "");
     return canvas;
 }
 
@@ -56,14 +52,13 @@ void canvas_paper(Canvas *canvas, double width, double height)
 
 void canvas_free(Canvas *canvas)
 {
-    g_array_unref(canvas->layers);
-    g_string_free(canvas->values, TRUE);
-    g_free(canvas);
+    owner_free(canvas->owner);
 }
 
 static Layer *layer_add(Canvas *canvas, Kind kind, const CanvasLook *look)
 {
-    Layer layer = { .kind = kind, .look = *look, .svg = g_string_new(NULL), .rows = g_string_new(NULL) };
+    Layer layer = { .kind = kind, .look = *look, .svg = owner_string(canvas->owner, NULL),
+                    .rows = owner_string(canvas->owner, NULL) };
     g_array_append_val(canvas->layers, layer);
     return &g_array_index(canvas->layers, Layer, canvas->layers->len - 1);
 }

@@ -17,22 +17,23 @@
 PlotSheet *plot_sheet_new(const char *script, double width, double height, const char *header)
 {
     PlotSheet *sheet = g_rc_box_new0(PlotSheet);
+    Owner *owner = sheet->owner = owner_new();
     sheet->script = script;
     sheet->width = width;
     sheet->height = height;
-    sheet->layout = g_string_new(NULL);
-    sheet->omitted = g_string_new(NULL);
-    sheet->advice = g_ptr_array_new_with_free_func(g_free);
-    sheet->points = g_array_new(FALSE, FALSE, sizeof(guint));
-    sheet->cells = g_array_new(FALSE, FALSE, sizeof(PlotCell));
-    sheet->metrics = g_ptr_array_new();
-    sheet->extremes = g_array_new(FALSE, FALSE, sizeof(PlotExtreme));
-    sheet->data = g_string_new(header);
-    sheet->labels = g_string_new(NULL);
-    sheet->key = g_string_new(NULL);
-    sheet->statistics = g_string_new(NULL);
-    sheet->caveats = g_string_new(NULL);
-    sheet->warnings = g_string_new(NULL);
+    sheet->layout = owner_string(owner, NULL);
+    sheet->omitted = owner_string(owner, NULL);
+    sheet->advice = owner_pointers_with(owner, g_free);
+    sheet->points = owner_array(owner, guint);
+    sheet->cells = owner_array(owner, PlotCell);
+    sheet->metrics = owner_pointers(owner);
+    sheet->extremes = owner_array(owner, PlotExtreme);
+    sheet->data = owner_string(owner, header);
+    sheet->labels = owner_string(owner, NULL);
+    sheet->key = owner_string(owner, NULL);
+    sheet->statistics = owner_string(owner, NULL);
+    sheet->caveats = owner_string(owner, NULL);
+    sheet->warnings = owner_string(owner, NULL);
     g_string_append_c(sheet->data, '\n');
     return sheet;
 }
@@ -40,19 +41,7 @@ PlotSheet *plot_sheet_new(const char *script, double width, double height, const
 static void sheet_clear(gpointer data)
 {
     PlotSheet *sheet = data;
-    g_string_free(sheet->statistics, TRUE);
-    g_string_free(sheet->caveats, TRUE);
-    g_string_free(sheet->warnings, TRUE);
-    g_string_free(sheet->data, TRUE);
-    g_string_free(sheet->labels, TRUE);
-    g_string_free(sheet->key, TRUE);
-    g_string_free(sheet->layout, TRUE);
-    g_string_free(sheet->omitted, TRUE);
-    g_ptr_array_unref(sheet->advice);
-    g_array_unref(sheet->points);
-    g_array_unref(sheet->cells);
-    g_ptr_array_unref(sheet->metrics);
-    g_array_unref(sheet->extremes);
+    owner_free(sheet->owner);
     g_free(sheet->svg);
 }
 

@@ -8,6 +8,7 @@
 #include <stdbool.h>
 
 #include "core/intern.h"
+#include "core/owner.h"
 #include "report/stored/sweep.h"
 
 #define PLOT_FONT 2.822         /* font size of labels in mm (8 pt) */
@@ -54,6 +55,7 @@ typedef struct {
     gsize size_start;           /* where the labels with the size of the paper begin in `labels` */
     const char *legend;         /* interned: the names in the legend of the last part; the next does not repeat them */
     bool block_empty;           /* true if no row was added since the last call of plot_sheet_block() */
+    Owner *owner;               /* of the strings and arrays */
 } PlotSheet;
 
 /* Makes an empty sheet for a figure that the gnuplot file `script` draws.  `header` is the first line of the data. */

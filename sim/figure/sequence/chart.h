@@ -6,6 +6,7 @@
  * selected by other rules; see chart_protocol.c.
  */
 #pragma once
+#include "core/owner.h"
 #include "core/units.h"
 #include "report/stored/query.h"
 
@@ -69,6 +70,7 @@ typedef struct {
     bool calls;                 /* the notes include the socket calls */
     bool calls_omitted;         /* they include only the first calls of each kind */
     const char *selection;      /* of a protocol: sentences for the caption, each after two blanks; else NULL */
+    Owner *owner;               /* of the chart, its arrays and its columns */
 } Chart;
 
 /* Returns the number by which users know a node. */

@@ -249,21 +249,22 @@ static void clear_text(gpointer text) { g_free(((ChartText *)text)->text); }
 
 ChartPlan *chart_plan_new(Chart *chart, double width, double top, double widest_time)
 {
-    ChartPlan *plan = g_new(ChartPlan, 1);
-    *plan = (ChartPlan){ .chart = chart, .width = width, .top = top, .gutter = widest_time + 10 };
+    Owner *owner = owner_new();
+    ChartPlan *plan = owner_alloc(owner, ChartPlan, 1);
+    *plan = (ChartPlan){ .chart = chart, .width = width, .top = top, .gutter = widest_time + 10, .owner = owner };
     guint columns = chart->columns->len;
     separate_arrows(chart);
-    plan->x = g_new(double, columns);
+    plan->x = owner_alloc(owner, double, columns);
     double aside = has_notes(chart, columns - 1) ? ASIDE + chart_extra_margin(chart) : MARGIN;
     double first = plan->gutter + 22;
     for (guint i = 0; i < columns; i++) plan->x[i] = first + (width - first - aside) * i / MAX(columns - 1, 1);
-    plan->flat = g_new(bool, chart->rows->len);
+    plan->flat = owner_alloc(owner, bool, chart->rows->len);
     for (guint i = 0; i < chart->rows->len; i++) plan->flat[i] = is_overtaken(chart, chart_row(chart, i));
-    plan->stops = stops_of(chart, plan->flat);
-    plan->y = g_new(double, plan->stops->len);
-    plan->cut = g_new0(bool, plan->stops->len);
-    plan->arrows = g_new(ChartArrow, chart->rows->len);
-    plan->texts = g_array_new(FALSE, FALSE, sizeof(ChartText));
+    plan->stops = owner_take(owner, stops_of(chart, plan->flat));
+    plan->y = owner_alloc(owner, double, plan->stops->len);
+    plan->cut = owner_alloc(owner, bool, plan->stops->len);
+    plan->arrows = owner_alloc(owner, ChartArrow, chart->rows->len);
+    plan->texts = owner_array(owner, ChartText);
     g_array_set_clear_func(plan->texts, clear_text);
     g_autofree double *gaps = first_gaps(plan), *moved = g_new0(double, plan->stops->len);
     for (int i = 0; i < MOST_MOVES; i++) {
@@ -278,12 +279,5 @@ ChartPlan *chart_plan_new(Chart *chart, double width, double top, double widest_
 
 void chart_plan_free(ChartPlan *plan)
 {
-    g_free(plan->x);
-    g_free(plan->y);
-    g_free(plan->cut);
-    g_free(plan->arrows);
-    g_free(plan->flat);
-    g_array_unref(plan->stops);
-    g_array_unref(plan->texts);
-    g_free(plan);
+    owner_free(plan->owner);
 }

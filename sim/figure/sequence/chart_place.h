@@ -5,6 +5,7 @@
  * Lengths are in px.
  */
 #pragma once
+#include "core/owner.h"
 #include "figure/canvas.h"
 #include "figure/sequence/chart.h"
 
@@ -35,6 +36,7 @@ typedef struct {
     bool *flat;
     GArray *texts;              /* array of ChartText */
     double depth;               /* height of the whole drawing */
+    Owner *owner;               /* of the plan and its arrays */
 } ChartPlan;
 
 /* Computes the positions for a chart.  `top` is the height of the title above the names of the lifelines; `widest_time`

@@ -9,13 +9,6 @@
 /* A chart has at most MOST_PACKETS packets.  At most BEFORE of them are from the time before the first failure. */
 enum { MOST_PACKETS = 20000, BEFORE = 200 };
 
-static void column_free(gpointer data)
-{
-    ChartColumn *column = data;
-    g_ptr_array_unref(column->names);
-    g_free(column);
-}
-
 static void row_clear(gpointer data)
 {
     ChartRow *row = data;
@@ -24,11 +17,7 @@ static void row_clear(gpointer data)
 
 void chart_free(Chart *chart)
 {
-    g_ptr_array_unref(chart->columns);
-    g_array_unref(chart->rows);
-    g_array_unref(chart->marks);
-    g_array_unref(chart->numbers);
-    g_free(chart);
+    owner_free(chart->owner);
 }
 
 guint chart_column(Chart *chart, guint node, bool add)
@@ -36,8 +25,8 @@ guint chart_column(Chart *chart, guint node, bool add)
     for (guint i = 0; i < chart->columns->len; i++)
         if (chart_column_at(chart, i)->node == node) return i;
     if (!add) return G_MAXUINT;
-    ChartColumn *column = g_new(ChartColumn, 1);
-    *column = (ChartColumn){ .node = node, .names = g_ptr_array_new() };
+    ChartColumn *column = owner_alloc(chart->owner, ChartColumn, 1);
+    *column = (ChartColumn){ .node = node, .names = owner_pointers(chart->owner) };
     g_ptr_array_add(chart->columns, column);
     return chart->columns->len - 1;
 }
@@ -59,11 +48,13 @@ static GArray *read_numbers(Samples *samples, gint64 run)
 
 Chart *chart_new(Samples *samples, gint64 run)
 {
-    Chart *chart = g_new0(Chart, 1);
-    chart->columns = g_ptr_array_new_with_free_func(column_free);
-    chart->rows = g_array_new(FALSE, TRUE, sizeof(ChartRow));
-    chart->marks = g_array_new(FALSE, TRUE, sizeof(ChartMark));
-    chart->numbers = read_numbers(samples, run);
+    Owner *owner = owner_new();
+    Chart *chart = owner_alloc(owner, Chart, 1);
+    chart->owner = owner;
+    chart->columns = owner_pointers(owner);
+    chart->rows = owner_array(owner, ChartRow);
+    chart->marks = owner_array(owner, ChartMark);
+    chart->numbers = owner_take(owner, read_numbers(samples, run));
     g_array_set_clear_func(chart->rows, row_clear);
     return chart;
 }

@@ -456,7 +456,7 @@ static void note_slow_readers(Chart *chart, Samples *samples, gint64 run, SimTim
 void chart_read_steps(Chart *chart, Samples *samples, gint64 run, SimTime from, SimTime until)
 {
     g_autoptr(sqlite3_stmt) rows = query_new(samples, both, "i", run);
-    g_autoptr(Owner) owner = owner_new();
+    Owner *owner = chart->owner;
     Host *hosts = owner_alloc(owner, Host, chart->columns->len);
     Reader reader = { .chart = chart, .from = from, .until = until, .hosts = hosts,
                       .all_calls = shows_all_calls(samples, run), .of_protocol = chart_is_of_protocol(samples, run) };
