@@ -3,6 +3,8 @@
 
 #include <string.h>
 
+#include "core/strv.h"
+
 enum { ELEMENTS_MOST = 20000000 };          /* 20 million elements need about 3 GB of memory */
 
 /* An element whose end tag has not been read yet. */
@@ -128,8 +130,7 @@ static bool convert(Text *text, GError **error)
     if (!converted)
         return text_fault(text, SIM_ERROR_SYNTAX, error, "the text does not have the encoding '%s'; save it as UTF-8",
                           encoding);
-    g_free(text->data);
-    text->data = converted;
+    string_reset(&text->data, converted);
     return true;
 }
 

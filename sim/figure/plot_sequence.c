@@ -76,10 +76,9 @@ static void add_heads(Canvas *canvas, const ChartPlan *plan, double top, GString
         double half = fmin(room, 2 * fmin(plan->x[i], plan->width - plan->x[i]));
         if (font_width(names, BIG, true) > half) {
             g_string_append_printf(key, "  Node %lu: %s.", chart_number(chart, column->node), names);
-            if (column->names->len > 1) {
-                g_free(names);
-                names = g_strdup_printf("%s +%u", (char *)column->names->pdata[0], column->names->len - 1);
-            }
+            if (column->names->len > 1)
+                string_reset(&names,
+                             g_strdup_printf("%s +%u", (char *)column->names->pdata[0], column->names->len - 1));
         }
         g_autofree char *text = font_shorten(names, half, BIG, true);
         canvas_text(canvas, plan->x[i], top + 11, &bold, text);

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "core/strv.h"
 #include "report/format/layout.h"
 #include "report/format/value.h"
 
@@ -167,10 +168,9 @@ static GridColumn measure_column(const Table *table, guint index, GridSpacing sp
     const char *heading = table_cell(table, 0, index)->unbroken;
     column.group = shares_heading(table, index) ? heading : NULL;
     column.heading = own_heading(table, &column);
-    if (declared->hyphen && !spacing.heading_width && column.width < wrapped_width(heading, 1)) {
-        g_free(column.heading);
-        column.heading = g_strdup_printf("%.*s- %s", (int)declared->hyphen, heading, heading + declared->hyphen);
-    }
+    if (declared->hyphen && !spacing.heading_width && column.width < wrapped_width(heading, 1))
+        string_reset(&column.heading,
+                     g_strdup_printf("%.*s- %s", (int)declared->hyphen, heading, heading + declared->hyphen));
 
     guint needed = heading_width(column.heading, MAX(column.width, spacing.heading_width), spacing);
     column.width = MAX(column.width, needed);
