@@ -64,7 +64,7 @@ static void sort_changes(Trace *trace)
     g_array_sort(trace->changes, by_node_and_time);
     TraceChange *all = (TraceChange *)trace->changes->data;
     guint count = trace->changes->len, i = 0, kept = 0;
-    trace->first_change = g_new0(uint32_t, trace->nodes + 1);
+    trace->first_change = owner_alloc(trace->owner, uint32_t, trace->nodes + 1);
     for (uint32_t v = 0; v < trace->nodes; v++) {
         for (bool up = trace->up_first[v]; i < count && all[i].node == v; i++) {
             if ((i + 1 < count && by_node_and_time(&all[i], &all[i + 1]) == 0) || all[i].up == up) continue;
@@ -166,24 +166,27 @@ static Trace *load(const char *path, TraceFormat format, double unit, LoadMode m
     if (source.keys->len) format = TRACE_LIST;
     if (!text_open(&text, source.path, error)) return NULL;
     g_autoptr(GString) notes = g_string_new(NULL), roles = g_string_new(NULL);
-    g_autoptr(Trace) trace = g_new0(Trace, 1);
+    Owner *owner = owner_new();
+    g_autoptr(Trace) trace = owner_alloc(owner, Trace, 1);
+    trace->owner = owner;
     g_autoptr(GArray) up_first = g_array_new(FALSE, FALSE, sizeof(bool));
     g_autoptr(GHashTable) numbers = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
     g_autoptr(GStrvBuilder) names = g_strv_builder_new();
     TraceDraft draft = { .text = &text, .trace = trace, .up_first = up_first, .numbers = numbers, .names = names,
                          .error = error, .source = path, .unit = unit, .notes = notes, .roles = roles,
                          .identifies = mode == IDENTIFY };
-    trace->changes = g_array_new(FALSE, FALSE, sizeof(TraceChange));
-    trace->reaches = g_array_new(FALSE, FALSE, sizeof(TraceReach));
+    trace->changes = owner_array(owner, TraceChange);
+    trace->reaches = owner_array(owner, TraceReach);
     trace->format = format ? format : guess(&draft);
     g_autofree char *assumed = format || trace->format == TRACE_LIST ? NULL : guess_text(trace->format);
     if (!trace_read(&draft, trace->format)) return error_append(error, assumed), NULL;
     if (!trace->lines) return trace_fault(&draft, SIM_ERROR_SYNTAX, "no lines with data found"), NULL;
     g_array_sort(trace->reaches, compare_u64);          /* by `time`, the first member */
-    trace->up_first = g_array_steal(up_first, NULL);
+    trace->up_first = owner_take_with(owner, g_array_steal(up_first, NULL), g_free);
     sort_changes(trace);
     if (draft.reading) note_reading(&draft);
-    if (trace->nodes && g_hash_table_size(numbers) == trace->nodes) trace->names = g_strv_builder_end(names);
+    if (trace->nodes && g_hash_table_size(numbers) == trace->nodes)
+        trace->names = owner_take(owner, g_strv_builder_end(names));
     g_autofree char *cases = trace->names ? names_doubt_note(trace->names, trace->nodes) : NULL;
     g_autofree char *shown = cases ? error_text(cases) : NULL;
     if (shown) g_string_append_printf(notes, "%s%s", notes->len ? "; " : "", shown);
@@ -203,15 +206,7 @@ Trace *trace_identify(const char *path) { return load(path, TRACE_GUESS, 0, IDEN
 
 void trace_free(Trace *trace)
 {
-    if (!trace) return;
-    g_array_unref(trace->changes);
-    g_array_unref(trace->reaches);
-    g_free(trace->first_change);
-    g_strfreev(trace->names);
-    g_free(trace->as_uptimes);
-    g_free(trace->as_outages);
-    g_free(trace->up_first);
-    g_free(trace);
+    if (trace) owner_free(trace->owner);
 }
 
 /* Converts a time of the trace to a time of the run. */

@@ -12,6 +12,7 @@
  * If a node has several states at the same time, the last one in the file counts.
  */
 #pragma once
+#include "core/owner.h"
 #include "core/text.h"
 #include "core/units.h"
 
@@ -39,6 +40,7 @@ typedef struct {
     bool worded;                /* a list names its events by words, not by 0 and 1 */
     char *as_uptimes, *as_outages;      /* NULL unless the rows can be either; then table(…) for each meaning */
     uint64_t lines;             /* number of lines with data */
+    Owner *owner;               /* of the trace and its members */
 } Trace;
 
 /* Reads a file; TRACE_GUESS detects the format from the first lines.  Returns NULL and sets *error (SIM_ERROR:

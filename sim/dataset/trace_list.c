@@ -489,8 +489,8 @@ static char *source_with(const List *list, const char *key)
 static bool ask_for_states(const List *list)
 {
     Trace *trace = list->draft->trace;
-    trace->as_uptimes = source_with(list, "start");
-    trace->as_outages = source_with(list, "outage_start");
+    trace->as_uptimes = owner_take(trace->owner, source_with(list, "start"));
+    trace->as_outages = owner_take(trace->owner, source_with(list, "outage_start"));
     return list->draft->identifies ||
            sheet_fault(&list->table, SHEET_NONE, SIM_ERROR_UNKNOWN, list->draft->error,
                        "the rows can be uptimes or outages; for uptimes, write %s; for outages, write %s",
