@@ -6,6 +6,7 @@
  * it is connected.  Unlike in the generator GT-ITM, latencies come from distributions, and domains have equal sizes. */
 #include "core/error.h"
 #include "core/facts.h"
+#include "core/owner.h"
 #include "core/phrase.h"
 #include "graph/analyse.h"
 #include "graph/edges.h"
@@ -30,6 +31,7 @@ typedef struct {
     uint8_t *next;                              /* for each of these paths: its second router, within the domain */
     uint8_t *gateways;                          /* for each stub domain: its router with the uplink */
     SimTime *out;                               /* latency from each stub router to its transit router */
+    Owner *owner;                               /* of the network and its members */
 } Internet;
 
 static const Param params[] = {
@@ -113,7 +115,7 @@ static bool draw_transit(Internet *net, Random random, Edges *pairs, GError **er
             g_array_append_val(links, link);
         }
     }
-    net->transit = routers_new(transit_count(config), links);
+    net->transit = owner_take_with(net->owner, routers_new(transit_count(config), links), routers_free);
     return true;
 }
 
@@ -150,25 +152,21 @@ static bool draw_stub(Internet *net, uint64_t stub, Random random, Edges *pairs,
 
 static void unbuild(void *network)
 {
-    Internet *net = network;
-    routers_free(net->transit);
-    g_free(net->within);
-    g_free(net->next);
-    g_free(net->gateways);
-    g_free(net->out);
-    g_free(net);
+    owner_free(((Internet *)network)->owner);
 }
 
 static void *build(const void *data, const NetworkScope *scope, GError **error)
 {
-    Internet *net = g_new0(Internet, 1);
+    Owner *owner = owner_new();
+    Internet *net = owner_alloc(owner, Internet, 1);
+    net->owner = owner;
     net->config = data;
     uint64_t stubs = stub_count(data), key = random_key(scope->seed, "network/transit-stub/stub");
     uint32_t size = net->config->size;
-    net->within = g_new(SimTime, stubs * size * size);
-    net->next = g_new(uint8_t, stubs * size * size);
-    net->gateways = g_new(uint8_t, stubs);
-    net->out = g_new(SimTime, stubs * size);
+    net->within = owner_alloc(owner, SimTime, stubs * size * size);
+    net->next = owner_alloc(owner, uint8_t, stubs * size * size);
+    net->gateways = owner_alloc(owner, uint8_t, stubs);
+    net->out = owner_alloc(owner, SimTime, stubs * size);
     g_auto(Edges) pairs = { 0 };
     bool ok = draw_transit(net, random_stream(scope->seed, "network/transit-stub/transit", 0), &pairs, error);
     for (uint64_t s = 0; s < stubs && ok; s++) ok = draw_stub(net, s, random_keyed(key, s), &pairs, error);
