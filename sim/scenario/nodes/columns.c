@@ -125,8 +125,8 @@ void node_rows_note_domains(NodeRows *rows, guint column)
 static bool read_sites(const Column *column, GError **error)
 {
     NodeRows *rows = column->rows;
-    rows->site_of = g_new0(uint32_t, rows->size);
-    rows->site_names = node_rows_group(rows, column->index, rows->site_of);
+    rows->site_of = owner_alloc(rows->owner, uint32_t, rows->size);
+    rows->site_names = owner_take(rows->owner, node_rows_group(rows, column->index, rows->site_of));
     note_groups(column, rows->site_names, "site");
     return true;
 }
@@ -159,14 +159,16 @@ static uint32_t *read_bandwidths(const Column *column, Distribution *law, GError
 
 static bool read_uploads(const Column *column, GError **error)
 {
-    column->rows->upload_index = read_bandwidths(column, &column->scenario->network.upload, error);
-    return column->rows->upload_index != NULL;
+    uint32_t *index = read_bandwidths(column, &column->scenario->network.upload, error);
+    column->rows->upload_index = owner_take_with(column->rows->owner, index, g_free);
+    return index != NULL;
 }
 
 static bool read_downloads(const Column *column, GError **error)
 {
-    column->rows->download_index = read_bandwidths(column, &column->scenario->network.download, error);
-    return column->rows->download_index != NULL;
+    uint32_t *index = read_bandwidths(column, &column->scenario->network.download, error);
+    column->rows->download_index = owner_take_with(column->rows->owner, index, g_free);
+    return index != NULL;
 }
 
 double scenario_column_bandwidth(const Scenario *scenario, const Distribution *law, NodeId node)

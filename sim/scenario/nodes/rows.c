@@ -41,22 +41,16 @@ static const Variant table_file = {
 
 static NodeRows *rows_new(NodeTable *table, uint32_t count, uint32_t size)
 {
-    NodeRows *rows = g_new(NodeRows, 1);
-    *rows = (NodeRows){ .table = table, .count = count, .size = size, .row_of = g_new0(guint, size) };
+    Owner *owner = owner_new();
+    NodeRows *rows = owner_alloc(owner, NodeRows, 1);
+    *rows = (NodeRows){ table, count, size, .row_of = owner_alloc(owner, guint, size), .owner = owner };
     return rows;
 }
 
 void node_rows_free(NodeRows *rows)
 {
-    if (!rows)
-        return;
-
-    g_clear_pointer(&rows->site_names, g_ptr_array_unref);
-    g_free(rows->row_of);
-    g_free(rows->site_of);
-    g_free(rows->upload_index);
-    g_free(rows->download_index);
-    g_free(rows);
+    if (rows)
+        owner_free(rows->owner);
 }
 
 G_DEFINE_AUTOPTR_CLEANUP_FUNC(NodeRows, node_rows_free)

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The node table of a scenario: the row of each node, and the data of the columns that keys name. */
 #pragma once
+#include "core/owner.h"
 #include "dataset/node_table.h"
 #include "scenario/scenario.h"
 
@@ -19,6 +20,7 @@ typedef struct NodeRows {
     uint32_t *site_of;
     GPtrArray *site_names;
     uint32_t *upload_index, *download_index; /* into the values of the key's empirical distribution */
+    Owner *owner;                            /* of the struct and its arrays */
 } NodeRows;
 
 void node_rows_free(NodeRows *rows);
