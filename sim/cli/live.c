@@ -35,13 +35,11 @@ static bool run(char **arguments, GError **error)
     if (port < 0 || port > UINT16_MAX)
         return error_set(error, SIM_ERROR_RANGE, "--port: %d is out of range; use 0 to 65535", port);
     if (!plugins_load(error)) return false;
-    LiveWorld *world = live_world_open(arguments[0], error);
+    g_autoptr(LiveWorld) world = live_world_open(arguments[0], error);
     if (!world) return false;
     g_autofree char *left_out = table_clean(live_world_left_out(world));
     if (*left_out) g_printerr("note: %s\n", left_out);
-    bool good = live_server_run(world, address, (guint)port, ready, error);
-    live_world_free(world);
-    return good;
+    return live_server_run(world, address, (guint)port, ready, error);
 }
 
 const Command command_live = {

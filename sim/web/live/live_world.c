@@ -423,12 +423,11 @@ static bool do_replay(const Request *request)
 static bool do_reset(const Request *request)
 {
     LiveWorld old = *request->world;
-    LiveWorld *other = live_world_open(old.is_built_in ? NULL : old.path, request->error);
+    g_autoptr(LiveWorld) other = live_world_open(old.is_built_in ? NULL : old.path, request->error);
     if (!other) return false;
 
     *request->world = *other;
     *other = old;
-    live_world_free(other);
     return send_all(request);
 }
 
@@ -626,7 +625,7 @@ LiveWorld *live_world_open(const char *path, GError **error)
     if (!plan) return NULL;
     bool has_models = plan->has_models && !plan->scenarios[0]->workloads->len;
     Owner *owner = owner_new();
-    LiveWorld *world = g_new0(LiveWorld, 1);
+    g_autoptr(LiveWorld) world = g_new0(LiveWorld, 1);
     *world = (LiveWorld){ .text = live_text_with(plan->layers->file, NULL, NULL),
                           .path = owner_take(owner, g_strdup(has_models ? plan->path : path ? path : "live.ini")),
                           .title = owner_take(owner, g_strdup(plan->title)),
@@ -646,9 +645,7 @@ LiveWorld *live_world_open(const char *path, GError **error)
     world->left_out = live_text_reduce(world->text, has_models);
     if (!path) *world->left_out = '\0';
     if (uses_sockets(plan)) add_note(world, "All variants are simulated, despite run-on = sockets.");
-    if (has_models || prepare_publications(world, plan, error)) return world;
-    live_world_free(world);
-    return NULL;
+    return has_models || prepare_publications(world, plan, error) ? g_steal_pointer(&world) : NULL;
 }
 
 const char *live_world_left_out(const LiveWorld *world) { return world->left_out; }

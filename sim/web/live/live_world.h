@@ -15,6 +15,7 @@ typedef struct LiveWorld LiveWorld;
  * NULL and sets *error if the scenario has errors or is too large. */
 LiveWorld *live_world_open(const char *path, GError **error);
 void live_world_free(LiveWorld *world);
+G_DEFINE_AUTOPTR_CLEANUP_FUNC(LiveWorld, live_world_free)
 
 /* Sentences on the settings of the scenario that the page does not use; "" if there are none. */
 const char *live_world_left_out(const LiveWorld *world);
