@@ -80,13 +80,13 @@ static void attach_others(DeliveryTree *tree, const Graph *graph, bool through_d
     }
 }
 
-DeliveryTree *delivery_tree_new(const Picture *picture)
+DeliveryTree *delivery_tree_new(Owner *owner, const Picture *picture)
 {
-    DeliveryTree *tree = g_new(DeliveryTree, 1);
+    DeliveryTree *tree = owner_alloc(owner, DeliveryTree, 1);
     *tree = (DeliveryTree){ .picture = picture,
-                            .order = g_new0(NodeId, picture->nodes),
-                            .above = g_new0(NodeId, picture->nodes),
-                            .depth = g_new0(guint, picture->nodes) };
+                            .order = owner_alloc(owner, NodeId, picture->nodes),
+                            .above = owner_alloc(owner, NodeId, picture->nodes),
+                            .depth = owner_alloc(owner, guint, picture->nodes) };
     for (NodeId v = 0; v < picture->nodes; v++)
         tree->above[v] = NODE_NONE;
     if (picture->source == NODE_NONE)
@@ -101,12 +101,4 @@ DeliveryTree *delivery_tree_new(const Picture *picture)
     attach_others(tree, graph, true);
     attach_others(tree, graph, false);
     return tree;
-}
-
-void delivery_tree_free(DeliveryTree *tree)
-{
-    g_free(tree->order);
-    g_free(tree->above);
-    g_free(tree->depth);
-    g_free(tree);
 }

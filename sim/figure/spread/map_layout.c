@@ -172,7 +172,7 @@ static void rows_layout(MapLayout *layout)
 MapLayout map_layout(const Drawing *spread, guint panel)
 {
     const Picture *picture = spread->trees[panel]->picture;
-    MapLayout layout = { .at = g_new0(Place, picture->nodes) };
+    MapLayout layout = { .at = owner_alloc(spread->owner, Place, picture->nodes) };
     if (map_groups_sites(picture)) {
         layout.aspect = map_sites_layout(picture, layout.at);
     } else if (picture->placed) {

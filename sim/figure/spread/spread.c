@@ -85,10 +85,8 @@ double spread_heading(const Drawing *spread, Pen *pen, guint panel, Place at, do
 
 static void trees_make(Drawing *spread)
 {
-    for (guint i = 0; i < spread->order->count; i++) {
-        g_clear_pointer(&spread->trees[i], delivery_tree_free);
-        spread->trees[i] = delivery_tree_new(spread->order->panels[i].picture);
-    }
+    for (guint i = 0; i < spread->order->count; i++)
+        spread->trees[i] = delivery_tree_new(spread->owner, spread->order->panels[i].picture);
 }
 
 /* True if a cascade cannot show what is asked for. */
@@ -126,7 +124,8 @@ double spread_draw(Canvas *canvas, const SpreadOrder *order, GString *key)
 {
     g_assert(order->count >= 1 && order->count <= SPREAD_PANELS_MOST);
 
-    Drawing spread = { .order = order, .pen = pen_new(), .key = key };
+    g_autoptr(Owner) owner = owner_new();
+    Drawing spread = { .order = order, .pen = pen_new(), .key = key, .owner = owner };
     trees_make(&spread);
     bool is_map = needs_map(order) || map_is_readable(&spread);
     if (is_map)
@@ -142,20 +141,15 @@ double spread_draw(Canvas *canvas, const SpreadOrder *order, GString *key)
         g_string_append(key, " Members that unsubscribed before their copy came count as misses, but are drawn as "
                              "non-members.");
 
-    for (guint i = 0; i < order->count; i++)
-        delivery_tree_free(spread.trees[i]);
     return bottom;
 }
 
 bool spread_fits_map(const SpreadOrder *order)
 {
-    Drawing spread = { .order = order };
+    g_autoptr(Owner) owner = owner_new();
+    Drawing spread = { .order = order, .owner = owner };
     trees_make(&spread);
-    bool fits = map_is_readable(&spread);
-
-    for (guint i = 0; i < order->count; i++)
-        delivery_tree_free(spread.trees[i]);
-    return fits;
+    return map_is_readable(&spread);
 }
 
 double spread_remark(Canvas *canvas, const char *text, double width, double top)

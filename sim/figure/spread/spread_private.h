@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* What the files of figure/spread/ share.  Lengths are in mm. */
 #pragma once
+#include "core/owner.h"
 #include "figure/spread/pen.h"
 #include "figure/spread/spread.h"
 
@@ -21,8 +22,7 @@ typedef struct {
     bool sender_unknown; /* some node is attached to the source, because its sender had no complete copy yet */
 } DeliveryTree;
 
-DeliveryTree *delivery_tree_new(const Picture *picture);
-void delivery_tree_free(DeliveryTree *tree);
+DeliveryTree *delivery_tree_new(Owner *owner, const Picture *picture);
 
 bool delivery_tree_has_copy(const DeliveryTree *tree, NodeId node);
 
@@ -55,6 +55,7 @@ typedef struct {
     DeliveryTree *trees[SPREAD_PANELS_MOST];
     Pen *pen;
     GString *key;
+    Owner *owner; /* of the trees, and of what a map computes for its nodes */
 } Drawing;
 
 /* Draws the name of a panel and its reach, below `at`.  Returns their height.  Without a pen, only
