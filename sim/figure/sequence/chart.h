@@ -70,7 +70,7 @@ typedef struct {
     bool calls;                 /* the notes include the socket calls */
     bool calls_omitted;         /* they include only the first calls of each kind */
     const char *selection;      /* of a protocol: sentences for the caption, each after two blanks; else NULL */
-    Owner *owner;               /* of the chart, its arrays and its columns */
+    Owner *owner;               /* of the chart, its arrays, its columns and the notes */
 } Chart;
 
 /* Returns the number by which users know a node. */

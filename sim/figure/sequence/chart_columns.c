@@ -91,7 +91,6 @@ static void keep_columns(Chart *chart, const Rating *ratings)
         if (!row.tail && !(ratings[row.from].is_kept && ratings[row.to].is_kept)) continue;
         row.from = MIN(before[row.from], before[count] - 1);
         row.to = ratings[row.to].is_kept ? before[row.to] : MAX(before[row.to], row.from + 1) - 1;
-        *chart_row(chart, i) = *chart_row(chart, kept);         /* the removed rows gather at the end */
         *chart_row(chart, kept++) = row;
     }
     g_array_set_size(chart->rows, kept);

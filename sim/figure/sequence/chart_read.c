@@ -9,12 +9,6 @@
 /* A chart has at most MOST_PACKETS packets.  At most BEFORE of them are from the time before the first failure. */
 enum { MOST_PACKETS = 20000, BEFORE = 200 };
 
-static void row_clear(gpointer data)
-{
-    ChartRow *row = data;
-    if (row->notes) g_ptr_array_unref(row->notes);
-}
-
 void chart_free(Chart *chart)
 {
     owner_free(chart->owner);
@@ -55,7 +49,6 @@ Chart *chart_new(Samples *samples, gint64 run)
     chart->rows = owner_array(owner, ChartRow);
     chart->marks = owner_array(owner, ChartMark);
     chart->numbers = owner_take(owner, read_numbers(samples, run));
-    g_array_set_clear_func(chart->rows, row_clear);
     return chart;
 }
 

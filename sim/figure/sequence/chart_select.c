@@ -123,7 +123,6 @@ static void leave_out_other_traffic(Chart *chart, const bool *pairs, guint first
         ChartRow row = *chart_row(chart, i);
         if (!is_other_traffic(chart, pairs, &row)) {
             g_array_append_val(later, row);
-            *chart_row(chart, i) = (ChartRow){ 0 };
             continue;
         }
 
@@ -148,7 +147,7 @@ static void leave_out_other_traffic(Chart *chart, const bool *pairs, guint first
                               .to = row.to,
                               .text = "",
                               .plain = "",
-                              .notes = g_ptr_array_ref(row.notes),
+                              .notes = row.notes,
                               .bad = row.bad };
             g_array_append_val(later, note);
         }

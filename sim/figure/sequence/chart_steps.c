@@ -170,7 +170,7 @@ static void add_note(Chart *chart, SimTime time, guint column, const char *text,
 {
     ChartRow *row = row_ending(chart, time, column, call);
     chart->calls = chart->calls || call;
-    if (!row->notes) row->notes = g_ptr_array_new_with_free_func(g_free);
+    if (!row->notes) row->notes = owner_pointers_with(chart->owner, g_free);
     row->bad = row->bad || !call;
     for (guint i = 0; i < row->notes->len; i++) {
         char *known = row->notes->pdata[i], *words = known;
