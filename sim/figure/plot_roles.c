@@ -692,9 +692,9 @@ static void mark_references(PlotRoles *roles)
 static void keep(PlotRoles *roles, Role role, const guint *kept, guint count)
 {
     GPtrArray **names = role == ROLE_CURVES ? &roles->names : &roles->titles;
-    g_autoptr(GPtrArray) old = *names;
+    const GPtrArray *old = *names;
     g_autofree guint *now = g_new0(guint, old->len); /* the new number + 1; 0: left out */
-    *names = g_ptr_array_new_with_free_func(g_free);
+    *names = owner_pointers_with(roles->owner, g_free);
     for (guint i = 0; i < count; i++) {
         g_ptr_array_add(*names, g_strdup(old->pdata[kept[i]]));
         now[kept[i]] = i + 1;
@@ -776,15 +776,17 @@ PlotRoles *plot_roles(Samples *samples, const PlotAsk *ask, const RoleRules *rul
     if (!variants)
         return NULL;
 
-    g_autoptr(PlotRoles) roles = g_new(PlotRoles, 1);
+    Owner *owner = owner_new();
+    g_autoptr(PlotRoles) roles = owner_alloc(owner, PlotRoles, 1);
     *roles = (PlotRoles){ .samples = samples,
-                          .cells = g_array_new(FALSE, FALSE, sizeof(PlotCell)),
-                          .x_keys = g_array_new(FALSE, FALSE, sizeof(guint)),
+                          .cells = owner_array(owner, PlotCell),
+                          .x_keys = owner_array(owner, guint),
                           .first = index_at(variants, 0),
-                          .names = g_ptr_array_new_with_free_func(g_free),
-                          .omitted = g_string_new(""),
-                          .titles = g_ptr_array_new_with_free_func(g_free),
-                          .metrics = parse_list(rules->of_metrics ? ask->y : "") };
+                          .names = owner_pointers_with(owner, g_free),
+                          .omitted = owner_string(owner, ""),
+                          .titles = owner_pointers_with(owner, g_free),
+                          .metrics = owner_take(owner, parse_list(rules->of_metrics ? ask->y : "")),
+                          .owner = owner };
 
     if (rules->without_first && variants->len < 2) {
         query_fail(samples, SIM_ERROR_RESULT, "a difference needs two variants; this figure has one");
@@ -837,12 +839,6 @@ PlotRoles *plot_roles(Samples *samples, const PlotAsk *ask, const RoleRules *rul
 
 void plot_roles_free(PlotRoles *roles)
 {
-    g_array_unref(roles->cells);
-    g_array_unref(roles->x_keys);
-    g_ptr_array_unref(roles->names);
-    g_ptr_array_unref(roles->titles);
-    g_string_free(roles->omitted, TRUE);
-    g_strfreev(roles->metrics);
     g_free(roles->subject);
-    g_free(roles);
+    owner_free(roles->owner);
 }

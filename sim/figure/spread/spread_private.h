@@ -77,7 +77,7 @@ bool map_is_readable(const Drawing *spread);
 bool map_fits_rows(const Drawing *spread, guint panel);
 
 typedef struct {
-    Place *at;                /* from 0 to 1, y downwards; free it */
+    Place *at;                /* from 0 to 1, y downwards */
     double aspect;            /* height divided by width; only with coordinates */
     const DeliveryTree *rows; /* the tree that has a row for each hop; NULL: the nodes are at their coordinates */
     guint last_row, columns;  /* only with `rows`; the first row has the number 0 */

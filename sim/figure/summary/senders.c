@@ -38,8 +38,8 @@ static guint curve_named(GPtrArray *names, const char *curve, const char *sender
 
 void roles_split_by_sender(PlotRoles *roles, PlotSheet *sheet, guint max_curves, guint max_cells)
 {
-    g_autoptr(GArray) cells = g_array_new(FALSE, FALSE, sizeof(PlotCell));
-    g_autoptr(GPtrArray) names = g_ptr_array_new_with_free_func(g_free);
+    GArray *cells = owner_array(roles->owner, PlotCell);
+    GPtrArray *names = owner_pointers_with(roles->owner, g_free);
     for (guint first = 0, end; first < roles->cells->len; first = end) {
         end = plot_curve_end(roles, first);
         g_autoptr(GPtrArray) senders = senders_of_curve(roles, first, end);
@@ -64,9 +64,7 @@ void roles_split_by_sender(PlotRoles *roles, PlotSheet *sheet, guint max_curves,
         return;
     }
 
-    g_array_unref(roles->cells);
-    g_ptr_array_unref(roles->names);
-    roles->cells = g_steal_pointer(&cells);
-    roles->names = g_steal_pointer(&names);
+    roles->cells = cells;
+    roles->names = names;
     roles->curves_are_keys = true;
 }

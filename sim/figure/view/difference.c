@@ -74,18 +74,12 @@ static Verdicts verdicts_of(const Rows *rows, const char *name)
     if (metric < 0)
         return verdicts;
 
-    verdicts.findings = decided_findings(rows->samples, baseline, (guint)metric);
+    verdicts.findings = owner_take_with(rows->owner, decided_findings(rows->samples, baseline, (guint)metric), g_free);
     if (differences_replace_by_in_time(rows->samples, baseline, (guint)metric))
-        verdicts.in_time = in_time_new(rows->samples, baseline);
+        verdicts.in_time =
+            owner_take_with(rows->owner, in_time_new(rows->samples, baseline), (GDestroyNotify)in_time_free);
     return verdicts;
 }
-
-static void verdicts_clear(Verdicts *verdicts)
-{
-    g_free(verdicts->findings);
-    g_clear_pointer(&verdicts->in_time, in_time_free);
-}
-G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(Verdicts, verdicts_clear)
 
 /* ---- a row ---- */
 
@@ -183,12 +177,11 @@ static void add_row(Rows *rows, guint i, const Verdicts *verdicts, RunCount *pai
 static RunCount add_rows(Rows *rows)
 {
     RunCount pairs = { 0 };
-    g_auto(Verdicts) verdicts = { 0 };
+    Verdicts verdicts = { 0 };
     const char *judged = NULL; /* interned: the metric of the verdicts, which can be that of a node set */
     for (guint i = 0; i < rows->roles->cells->len; i++) {
         const char *metric = plot_cell_metric(rows->roles, plot_cell(rows->roles, i));
         if (metric != judged) {
-            verdicts_clear(&verdicts);
             verdicts = verdicts_of(rows, metric);
             judged = metric;
         }

@@ -23,6 +23,7 @@ typedef struct {
 typedef struct {
     EmpiricalValues all; /* of all runs together */
     GArray *runs; /* array of EmpiricalValues: each run that has values, or expected some; with PER_RUN, only `all` */
+    Owner *owner; /* of it and its arrays */
 } Empirical;
 
 /* Describes a built-in quantity, runs(METRIC), or a measure that the results have.  If there is none, its name is NULL. */
