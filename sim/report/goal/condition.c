@@ -4,6 +4,7 @@
 #include <math.h>
 
 #include "core/declared.h"
+#include "core/each.h"
 #include "core/metric_text.h"
 #include "report/goal/time_goal.h"
 #include "report/interval/delivery_interval.h"
@@ -278,7 +279,6 @@ static GoalCondition condition_of_curve(const Expect *goal, const Samples *sampl
     GoalCondition condition = { .row = row, .metric = goal->metric, .goal = goal_as_share(goal), .is_of_curve = true };
     condition.is_of_share = goal_limits_percentile(goal);
     condition.goal.metric = (char *)g_intern_string(measure_of_same_part(HEADLINE_WORST, goal->metric));
-    condition.goal.pooled = goal->pooled;
     judge_share(goal, samples, &condition);
     condition.holds = expectation_holds(&condition.goal, condition.judged.value);
 
@@ -410,12 +410,27 @@ bool condition_needs_share(const Expect *goal, const GoalCondition *condition)
 
 /* ---- the runs of a condition ---- */
 
+/* Returns the shares that the windows deliver within a percentile's limit.  They are pooled, so that they are proven by
+ * the same method as the share of the whole stream.  Equal weights keep their value the mean of the runs. */
+static GArray *shares_in_windows(const Expect *goal, const Samples *samples, RowId row)
+{
+    GArray *runs = times_within(curve_for(goal, samples, row), goal_time_limit(goal));
+    if (goal->pooled)
+        return runs;
+
+    double weight = sample_sums((const Sample *)(void *)runs->data, runs->len).denominator / runs->len;
+    FOR_ITEMS (Sample, run, runs)
+        if (!isnan(run->value))
+            *run = (Sample){ run->replication, run->value, run->value * weight, weight };
+    return runs;
+}
+
 GArray *condition_runs(const Expect *goal, const Samples *samples, const GoalCondition *condition)
 {
-    if (condition->is_of_curve) {
-        double limit = condition->is_of_share ? goal_time_limit(goal) : time_metric_limit(goal->metric);
-        return times_within(curve_for(goal, samples, condition->row), limit);
-    }
+    if (condition->is_of_curve && condition->is_of_share)
+        return shares_in_windows(goal, samples, condition->row);
+    if (condition->is_of_curve)
+        return times_within(curve_for(goal, samples, condition->row), time_metric_limit(goal->metric));
     if (condition->is_of_share)
         return goal_shares(goal, samples, condition->row);
     return samples_runs(samples, condition->row, condition->goal.metric);

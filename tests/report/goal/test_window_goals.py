@@ -7,7 +7,7 @@ from contextlib import closing
 from pathlib import Path
 
 from by_hand import scenario
-from lab import banyan, check, end, equal, says
+from lab import banyan, check, end, equal, query, says
 
 # Node 1 has 12 descendants, so 26 of the other 38 receivers are still reached while it is down.
 TREE = "[overlay] kind = kary-tree; arity = 3; nodes = 40; [protocol] kind = tree; [workload w] publications = 1000; "
@@ -133,6 +133,18 @@ def cells(keys, *goals):
     return [[(cell["variant"], cell["verdict"]) for cell in one.get("cells", ())] for one in found(keys, *goals)]
 
 
+def one_proof():
+    """The stream is shorter than a window.  Crashes beside the source slow one of the runs far more than all others."""
+    keys = ("[scenario] replications = 400; seed = 31; [network] latency = uniform(10 ms, 60 ms); sites = 3; "
+            "[overlay] kind = random-regular; nodes = 60; degree = 3; "
+            "[workload w] publications = 6; interval = 500 ms; start = 2 s; "
+            "[failure f] kind = crash; count = 2; at = 2.2 s; "
+            "[expect e] metric = latency_p99_ms; op = le; value = 234 ms; ")
+    proofs = [found(keys + f"period = {period}")[0]["proven"] for period in ("whole-stream", "every-window")]
+    (slowest,), = query("out")("SELECT max(value) FROM outcome WHERE metric = 'latency_p50_ms'")
+    check(slowest > 234 and proofs == [True, True], "a window is proven by the same method as the stream", proofs)
+
+
 def table():
     cases = (TREE + "[workload w] publications = 30; [case calm]; [case leaf] failure.c.nodes = 39; "
              "[case inner] failure.c.nodes = 1; [failure c] kind = crash; nodes = 38; at = 9 s; ")
@@ -223,6 +235,7 @@ times()
 cases()
 no_receiver()
 periods()
+one_proof()
 table()
 share_at_its_limit()
 equal_shares()
