@@ -16,7 +16,8 @@ RELEASED = Path(__file__).resolve().parents[2] / "released"
 # A metric that Banyan no longer has is no difference.
 REMOVED = ("recovery_ms", "outage_ms", "recovered_share", "delivery_drop_ms", "delivery_recovered",
            "delivery_ratio_at_send", "delivery_ratio_since", "delivery_ratio_since_own", "latency_since_p99_ms",
-           "window_start_s")
+           "window_start_s", "delivery_ratio_slowest", "latency_slowest_mean_ms", "latency_lossiest_mean_ms",
+           "latency_lossiest_p99_ms")
 LISTED = 50
 PAIRS = """FROM old.run a JOIN main.run b USING (variant, point, replication)
            JOIN then_ ON then_.run = a.id LEFT JOIN now ON now.run = b.id AND now.name = then_.name
