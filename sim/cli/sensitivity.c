@@ -45,9 +45,9 @@ static const GOptionEntry options[] = {
 
 static bool can_ask(const Plan *plan, GError **error)
 {
-    for (uint32_t i = 0; plan->scenarios[i]; i++)
-        if (plan->scenarios[i]->settings.run_on == RUN_ON_SOCKETS)
-            return question_can_repeat(plan, plan->scenarios[i], error);
+    const Scenario *on_sockets = plan_first_on_sockets(plan);
+    if (on_sockets)
+        return question_can_repeat(plan, on_sockets, error);
 
     g_auto(GStrv) names = parse_list(metric ? metric : "");
     if (g_strv_length(names) > 1)

@@ -103,5 +103,8 @@ bool plan_file_read(const char *path, char **bytes, gsize *length, struct LineMa
 /* Returns the key `label` of a variant, or else its name.  Options, sections and JSON use Plan.variants. */
 const char *plan_variant_label(const Plan *plan, uint32_t variant);
 
+/* Returns the first scenario with run-on = sockets; NULL if all are simulated. */
+const Scenario *plan_first_on_sockets(const Plan *plan);
+
 void plan_free(Plan *plan);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC(Plan, plan_free)

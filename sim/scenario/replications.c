@@ -15,9 +15,8 @@ void replications_take(Plan *plan)
         plan->replications = MIN(plan->replications_max, REPLICATIONS_DEFAULT);
 
     /* The cost of a run on sockets is its duration, not its events. */
-    for (Scenario **scenario = plan->scenarios; *scenario; scenario++)
-        if ((*scenario)->settings.run_on == RUN_ON_SOCKETS)
-            replications_replace_auto(plan, REPLICATIONS_DEFAULT);
+    if (plan_first_on_sockets(plan))
+        replications_replace_auto(plan, REPLICATIONS_DEFAULT);
 }
 
 void replications_replace_auto(Plan *plan, uint32_t count)

@@ -112,9 +112,8 @@ bool budget_check(const Plan *plan, GError **error)
 
 unsigned budget_workers(const Plan *plan, unsigned wanted, unsigned threads)
 {
-    for (uint32_t i = 0; plan->scenarios[i]; i++) /* a run on sockets needs the whole machine */
-        if (plan->scenarios[i]->settings.run_on == RUN_ON_SOCKETS)
-            return 1;
+    if (plan_first_on_sockets(plan)) /* a run on sockets needs the whole machine */
+        return 1;
 
     double workers = wanted ? wanted : floor((double)machine_cores() / MAX(threads, 1));
     double fit = (double)machine_free_memory() / largest_run(plan, &(uint32_t){ 0 }, &(Burden){ 0 });

@@ -541,13 +541,6 @@ static void add_note(LiveWorld *world, const char *sentence)
     string_reset(&world->left_out, g_strchug(g_strconcat(world->left_out, " ", sentence, NULL)));
 }
 
-static bool uses_sockets(const Plan *plan)
-{
-    for (uint32_t v = 0; v < plan->variant_count; v++)
-        if (plan->scenarios[(size_t)v * plan->point_count]->settings.run_on == RUN_ON_SOCKETS) return true;
-    return false;
-}
-
 /* A variant's own seed still wins. */
 static void fix_seed(Ini *text, const char *kind)
 {
@@ -644,7 +637,7 @@ LiveWorld *live_world_open(const char *path, GError **error)
         world->numbers[v] = scenario_node_number(plan->scenarios[0], v);
     world->left_out = live_text_reduce(world->text, has_models);
     if (!path) *world->left_out = '\0';
-    if (uses_sockets(plan)) add_note(world, "All variants are simulated, despite run-on = sockets.");
+    if (plan_first_on_sockets(plan)) add_note(world, "All variants are simulated, despite run-on = sockets.");
     return has_models || prepare_publications(world, plan, error) ? g_steal_pointer(&world) : NULL;
 }
 
