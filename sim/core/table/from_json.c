@@ -11,6 +11,7 @@
 
 #include "core/table/from_yaml.h"
 #include "core/table/json.h"
+#include "core/table/members.h"
 #include "core/table/split.h"
 
 enum { SIZE_BASE = 1 << 24, SIZE_RATIO = 20 }; /* limit of the table, compared with the size of the JSON */
@@ -109,12 +110,10 @@ static void add_objects(Output *out, const GList *rows, const GList *labels, gsi
 
     g_autoptr(GPtrArray) titles = g_ptr_array_new();
     g_autoptr(GHashTable) all = g_hash_table_new(g_str_hash, g_str_equal);
-    for (const GList *row = rows; row; row = row->next) {
-        g_autoptr(GList) names = json_map(row->data) ? json_object_get_members(json_map(row->data)) : NULL;
-        for (const GList *name = names; name; name = name->next)
-            if (g_hash_table_add(all, name->data))
-                g_ptr_array_add(titles, name->data);
-    }
+    for (const GList *row = rows; row; row = row->next)
+        FOR_MEMBERS (cell, members_of_object(json_map(row->data)))
+            if (g_hash_table_add(all, (gpointer)cell->key))
+                g_ptr_array_add(titles, (gpointer)cell->key);
 
     /* The columns of a matrix have the order of its rows, also if each row leaves out its own place. */
     g_autoptr(GPtrArray) order = g_ptr_array_new();

@@ -5,6 +5,7 @@
  * Then its title is its path.  The user can choose it by either. */
 #include <string.h>
 
+#include "core/table/members.h"
 #include "core/table/split.h"
 
 enum { MAX_PATHS = 300, MAX_PATH_BYTES = 200 }; /* they keep the table proportional to the file */
@@ -65,14 +66,13 @@ static void add_value(Unfolding *unfolding, const char *key, const char *path, g
 static void add_members(Unfolding *unfolding, JsonNode *object, const char *outer, guint depth)
 {
     bool has_statistics = depth && json_mean(object);
-    g_autoptr(GList) keys = json_map(object) ? json_object_get_members(json_map(object)) : NULL;
-    for (const GList *key = keys; key; key = key->next) {
-        JsonNode *value = json_member(json_map(object), key->data);
-        g_autofree char *path = g_strconcat(outer, depth ? "." : "", key->data, NULL);
+    FOR_MEMBERS (member, members_of_object(json_map(object))) {
+        JsonNode *value = member->value;
+        g_autofree char *path = g_strconcat(outer, depth ? "." : "", member->key, NULL);
 
-        bool is_wanted = !has_statistics || is_chosen(unfolding, path) || is_chosen(unfolding, key->data);
+        bool is_wanted = !has_statistics || is_chosen(unfolding, path) || is_chosen(unfolding, member->key);
         if (is_wanted && (!json_map(value) || json_mean(value)))
-            add_value(unfolding, key->data, path, depth, value);
+            add_value(unfolding, member->key, path, depth, value);
         if (json_map(value) && strlen(path) < MAX_PATH_BYTES)
             add_members(unfolding, value, path, depth + 1);
     }

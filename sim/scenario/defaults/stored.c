@@ -3,6 +3,7 @@
 
 #include "core/defaults.h"
 #include "core/table/json.h"
+#include "core/table/members.h"
 #include "scenario/defaults/defaults.h"
 #include "scenario/defaults/supply.h"
 #include "scenario/layers.h"
@@ -20,12 +21,6 @@ struct StoredValues {
     bool has_same_rules;
     bool ends_abruptly;
 };
-
-/* Returns the names of the members, if `node` is an object.  Free the list. */
-static GList *names_of(JsonNode *node)
-{
-    return node && JSON_NODE_HOLDS_OBJECT(node) ? json_object_get_members(json_node_get_object(node)) : NULL;
-}
 
 /* Returns a member that is a text, interned; else NULL. */
 static const char *text_of(JsonNode *node, const char *name)
@@ -59,9 +54,8 @@ void stored_values_set(StoredValues *stored, const char *table, const char *key,
 
 static void fallbacks_read(StoredValues *stored, const char *table, JsonNode *values)
 {
-    g_autoptr(GList) keys = names_of(values);
-    for (const GList *key = keys; key; key = key->next) {
-        FormerDefault former = former_default(table, key->data, text_of(values, key->data));
+    FOR_MEMBERS (member, members_of_object(json_map(values))) {
+        FormerDefault former = former_default(table, member->key, text_of(values, member->key));
         if (former.param && former.value && *former.value && g_strcmp0(former.value, former.param->fallback) != 0)
             g_array_append_val(stored->former, former);
     }
@@ -75,9 +69,8 @@ StoredValues *stored_values_new(const char *derived, const char *fallbacks, bool
                               .has_same_rules = has_same_rules };
 
     g_autoptr(JsonNode) root = fallbacks ? json_from_string(fallbacks, NULL) : NULL;
-    g_autoptr(GList) tables = names_of(root);
-    for (const GList *table = tables; table; table = table->next)
-        fallbacks_read(stored, table->data, json_child(root, table->data));
+    FOR_MEMBERS (table, members_of_object(json_map(root)))
+        fallbacks_read(stored, table->key, table->value);
     return stored;
 }
 
@@ -162,9 +155,8 @@ static void entry_supply(Section *section, const char *key, const char *value)
 static void section_supply(StoredRow row, Section *section)
 {
     JsonNode *derived = json_child(derived_of(row), section->title);
-    g_autoptr(GList) keys = names_of(derived);
-    for (const GList *key = keys; key; key = key->next)
-        entry_supply(section, key->data, text_of(derived, key->data));
+    FOR_MEMBERS (member, members_of_object(json_map(derived)))
+        entry_supply(section, member->key, text_of(derived, member->key));
 
     FOR_ITEMS (const FormerDefault, former, row.values->former)
         if (belongs_to(former, section))
