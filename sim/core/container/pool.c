@@ -27,7 +27,6 @@ void item_pool_clear(ItemPool *pool)
         ASAN_UNPOISON_MEMORY_REGION(pool->slabs->pdata[i], slab_lines(i) * CACHE_LINE);
         big_free(pool->slabs->pdata[i], slab_lines(i), CACHE_LINE);
     }
-    if (pool->slabs)
-        g_ptr_array_unref(pool->slabs);
+    g_clear_pointer(&pool->slabs, g_ptr_array_unref);
     *pool = (ItemPool){ 0 };
 }

@@ -13,6 +13,7 @@
 #include <string.h>
 
 #include "core/table/from_yaml.h"
+#include "core/table/members.h"
 #include "dataset/peer_lists.h"
 #include "graph/format/draft.h"
 #include "graph/format/json_reader.h"
@@ -47,12 +48,9 @@ static void set_texts(Draft *draft, JsonObject *object, bool node)
 {
     static const char *const own[] = { "id", "source", "target", "from", "to", "node1_pub", "node2_pub", NULL };
     static const char *const inner[] = { "data", "attributes", "properties", "metadata", "value", NULL };
-    JsonObjectIter iter;
-    const char *name;
-    JsonNode *value;
-    if (!object) return;
-    json_object_iter_init(&iter, object);
-    while (json_object_iter_next(&iter, &name, &value)) {
+    FOR_MEMBERS (member, members_of_object(object)) {
+        const char *name = member->key;
+        JsonNode *value = member->value;
         if (g_strv_contains(own, name) || (!node && is_chosen_end(draft, name))) continue;
         if (json_map(value) && g_strv_contains(inner, name)) set_texts(draft, json_map(value), node);
         g_autofree char *text = json_value_text(value), *valid = g_utf8_make_valid(name, -1);

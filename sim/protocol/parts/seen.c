@@ -31,8 +31,7 @@ uint32_t seen_forget(const Node *self, Seen *seen)
 
 void seen_clear(Seen *seen)
 {
-    if (seen->known)
-        g_hash_table_unref(seen->known);
+    g_clear_pointer(&seen->known, g_hash_table_unref);
     g_free(seen->sights.items);
     *seen = (Seen){ 0 };
 }
