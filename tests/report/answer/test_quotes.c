@@ -129,7 +129,7 @@ static void beside_a_chosen_subject_a_value_differs_by_a_third(void)
 static void describe_point(Samples *samples, GString *out)
 {
     g_autoptr(Overview) overview = overview_of(samples);
-    g_autoptr(GArray) rows = answer_select_point(overview).rows;
+    const GArray *rows = answer_select_point(overview).rows;
     g_autofree char *phrase = study_row_phrase(samples, group_row(rows, 0));
     g_string_append(out, phrase);
 }
