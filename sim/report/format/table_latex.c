@@ -47,47 +47,42 @@ static double wrapped_width(const char *text, guint characters)
     return widest;
 }
 
-/* The width of the widest annex of a column. */
-static double annex_width(const Table *table, const GridColumn *column)
-{
-    double widest = 0;
-    for (guint row = 1; column->annex && row <= table_rows(table); row++) {
-        g_autofree char *annex = grid_annex_text(table, column, row);
-        widest = fmax(widest, wrapped_width(annex, MAX_CHARACTERS));
-    }
-    return widest;
-}
+/* What the widest cells of a column need. */
+typedef struct {
+    double marks; /* after the numbers */
+    double cells; /* with the marks, but without the annexes */
+    double annex;
+} CellWidths;
 
-/* The room after the numbers of a column.  A single star needs none, because it stands in the gap. */
-static double marks_width(const Table *table, const GridColumn *column)
+static CellWidths measure_cells(const Table *table, const GridColumn *column)
 {
-    double widest = 0;
-    for (guint row = 1; !column->is_left && row <= table_rows(table); row++)
-        widest = fmax(widest, wrapped_width(table_cell(table, row, column->index)->mark, MAX_CHARACTERS));
-
-    bool has_gap = !column->annex || table->annexes == ANNEXES_BELOW;
-    return has_gap ? fmax(widest - character_width('*'), 0) : widest;
-}
-
-/* The width of the cells without their annexes. */
-static double cells_width(const Table *table, const GridColumn *column)
-{
-    double widest = 0;
+    CellWidths widths = { 0 };
     for (guint row = 1; row <= table_rows(table); row++) {
         const TableCell *cell = table_cell(table, row, column->index);
         g_autofree char *text = column->is_left ? grid_cell_text(table, column, row) : g_strdup(cell->text);
         guint padding = column->is_left ? 0 : grid_missing_decimals(column, text);
-        widest = fmax(widest, wrapped_width(text, column->width) + padding * character_width('0'));
+        widths.cells = fmax(widths.cells, wrapped_width(text, column->width) + padding * character_width('0'));
+
+        if (!column->is_left)
+            widths.marks = fmax(widths.marks, wrapped_width(cell->mark, MAX_CHARACTERS));
+
+        g_autofree char *annex = grid_annex_text(table, column, row);
+        widths.annex = fmax(widths.annex, wrapped_width(annex, MAX_CHARACTERS));
     }
-    return widest + marks_width(table, column);
+
+    /* A single star needs no room if it can stand in the gap. */
+    if (!column->annex || table->annexes == ANNEXES_BELOW)
+        widths.marks = fmax(widths.marks - character_width('*'), 0);
+    widths.cells += widths.marks;
+    return widths;
 }
 
 static double column_width(const Table *table, const GridColumn *column)
 {
-    double widest = cells_width(table, column);
-    double annex = annex_width(table, column);
-    if (annex > 0)
-        widest = table->annexes == ANNEXES_BELOW ? fmax(widest, annex) : widest + character_width(' ') + annex;
+    CellWidths widths = measure_cells(table, column);
+    double widest = fmax(widths.cells, widths.annex);
+    if (widths.annex > 0 && table->annexes != ANNEXES_BELOW)
+        widest = widths.cells + character_width(' ') + widths.annex;
     return fmax(widest, wrapped_width(column->heading, column->width));
 }
 
@@ -244,7 +239,7 @@ static void begin_box(GString *out, double width, char align)
 }
 
 /* All rows have the same room for marks, and missing decimals take theirs, so that the decimal points align. */
-static void write_number(GString *out, const Table *table, const GridColumn *column, guint row)
+static void write_number(GString *out, const Table *table, const GridColumn *column, CellWidths widths, guint row)
 {
     const TableCell *cell = table_cell(table, row, column->index);
     write_text(out, cell->text);
@@ -258,19 +253,19 @@ static void write_number(GString *out, const Table *table, const GridColumn *col
     guint missing = grid_missing_decimals(column, cell->text);
     for (guint i = 0; i < missing; i++)
         g_string_append(out, i == 0 && !strchr(cell->text, '.') ? "\\ " : "\\enspace");
-    if (marks_width(table, column) > 0) {
-        begin_box(out, marks_width(table, column), 'l');
+    if (widths.marks > 0) {
+        begin_box(out, widths.marks, 'l');
         g_string_append_c(out, '}');
     }
 }
 
 /* Writes a number with its annex, and returns the number of lines. */
-static guint write_value(GString *out, const Table *table, const GridColumn *column, guint row)
+static guint write_value(GString *out, const Table *table, const GridColumn *column, CellWidths widths, guint row)
 {
     g_autofree char *annex = grid_annex_text(table, column, row);
     if (*annex && table->annexes == ANNEXES_BELOW) {
         g_string_append(out, "\\begin{tabular}[t]{@{}r@{}}");
-        write_number(out, table, column, row);
+        write_number(out, table, column, widths, row);
         g_string_append(out, "\\\\[-.5ex]\\scriptsize ");
         write_text(out, annex);
         g_string_append(out, "\\end{tabular}");
@@ -278,13 +273,13 @@ static guint write_value(GString *out, const Table *table, const GridColumn *col
     }
 
     if (column->annex == ANNEX_WORDS)
-        begin_box(out, cells_width(table, column), 'r');
-    write_number(out, table, column, row);
+        begin_box(out, widths.cells, 'r');
+    write_number(out, table, column, widths, row);
     if (column->annex == ANNEX_WORDS) {
         g_string_append(out, "}\\ ");
         write_text(out, annex);
     } else if (column->annex_width && table->annexes == ANNEXES_BESIDE) {
-        begin_box(g_string_append(out, "\\ "), annex_width(table, column), 'l');
+        begin_box(g_string_append(out, "\\ "), widths.annex, 'l');
         write_text(out, annex);
         g_string_append_c(out, '}');
     }
@@ -301,7 +296,7 @@ static guint rows_with_label(const TableGrid *part, guint row, guint column)
 }
 
 /* `above` lines of the page are used.  Returns the number of lines. */
-static guint write_row(GString *out, const TableGrid *part, guint row, guint above)
+static guint write_row(GString *out, const TableGrid *part, const CellWidths *widths, guint row, guint above)
 {
     guint repeated = above ? grid_repeated_labels(part, row) : 0;
     guint height = 1;
@@ -311,7 +306,7 @@ static guint write_row(GString *out, const TableGrid *part, guint row, guint abo
         if (c < repeated)
             continue;
         if (!column->is_left) {
-            guint lines = write_value(out, part->table, column, row);
+            guint lines = write_value(out, part->table, column, widths[c], row);
             height = MAX(height, lines);
             continue;
         }
@@ -347,7 +342,7 @@ static void write_subheading(GString *out, const TableGrid *part, const char *te
 
 /* Takes the rows from *row on that fit on a page, and advances *row.  If `whole` is not NULL, the part lacks the first
  * column of that table, whose texts then stand above their rows. */
-static Tabular next_tabular(const TableGrid *part, const Table *whole, guint *row)
+static Tabular next_tabular(const TableGrid *part, const CellWidths *widths, const Table *whole, guint *row)
 {
     GString *out = g_string_new("");
     write_headings(out, part);
@@ -362,11 +357,11 @@ static Tabular next_tabular(const TableGrid *part, const Table *whole, guint *ro
         const char *label = whole ? table_cell(whole, *row, 0)->unbroken : NULL;
         if (label && (!lines || g_strcmp0(label, table_cell(whole, *row - 1, 0)->unbroken) != 0))
             write_subheading(out, part, label, lines++ == 0);
-        lines += write_row(out, part, *row, lines);
+        lines += write_row(out, part, widths, *row, lines);
     }
 
     g_string_append(out, "\\banyanrule{.08em}\n\\end{tabular}");
-    return (Tabular){ g_string_free(out, FALSE), part_width(part), lines };
+    return (Tabular){ .latex = g_string_free(out, FALSE), .lines = lines };
 }
 
 static void tabular_clear(gpointer tabular)
@@ -376,8 +371,14 @@ static void tabular_clear(gpointer tabular)
 
 static void add_tabulars(GArray *tabulars, const TableGrid *part, const Table *whole)
 {
+    g_autofree CellWidths *widths = g_new(CellWidths, part->count);
+    for (guint c = 0; c < part->count; c++)
+        widths[c] = measure_cells(part->table, &part->columns[c]);
+
+    double width = part_width(part);
     for (guint row = 1; row <= table_rows(part->table);) {
-        Tabular tabular = next_tabular(part, whole, &row);
+        Tabular tabular = next_tabular(part, widths, whole, &row);
+        tabular.width = width;
         g_array_append_val(tabulars, tabular);
     }
 }
