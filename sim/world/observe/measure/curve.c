@@ -121,7 +121,7 @@ static void floor_extend(Floor *lowest, uint32_t count)
 /* Lowers the buckets before `end` to `share`.  The shares never fall from one bucket to the next. */
 static inline void floor_lower(Floor *lowest, uint32_t end, double share)
 {
-    if (floor_before(lowest, end) <= share)
+    if (lowest->beyond <= share || floor_before(lowest, end) <= share)
         return;
 
     if (end == HISTOGRAM_BUCKETS)
@@ -151,12 +151,14 @@ bool curve_may_fall(const Curve *curve, const CurveStep *step, const SparseHisto
 
     const Floor *higher = curve->has_departures ? &curve->staying : &curve->all;
     uint64_t arrived = 0;
-    for (uint32_t i = 0; i < latency->used; i++) {
-        if ((double)arrived / (double)step->expected < floor_before(higher, latency->buckets[i].number))
+    double share = 0;
+    for (uint32_t i = 0; i < latency->used && share < higher->beyond; i++) {
+        if (share < floor_before(higher, latency->buckets[i].number))
             return true;
         arrived += step->weight * latency->buckets[i].count;
+        share = (double)arrived / (double)step->expected;
     }
-    return (double)arrived / (double)step->expected < higher->beyond;
+    return share < higher->beyond;
 }
 
 /* `sum` has the buckets before `end`.  A window from which all have departed has no share. */

@@ -9,6 +9,7 @@
 #include <math.h>
 
 #include "core/binary_search.h"
+#include "core/cache.h"
 
 enum { SHARE_BITS = 64 }; /* shares are added in fixed point, so that their order does not matter */
 
@@ -267,6 +268,7 @@ static void track_judge(Slider *slider, uint32_t track, uint32_t window)
         totals.sum += counts->latency.sum;
         tail = MAX(tail, counts->tail);
         lowers_curve |= counts->lowers_curve;
+        line_fetch(counts->latency.buckets);
     }
 
     Track *own = &slider->tracks[track];
