@@ -189,6 +189,7 @@ bool join_files(Joined *joined, char *const *paths, const char *const *overrides
         join.files[i] = (JoinFile){ .path = paths[i], .name = names[i] };
         if (!file_parse(owner, &join.files[i], i, overrides, error))
             return false;
+        g_assert(join.files[i].layers);
     }
     if (!has_no_errors(&join, error))
         return false;
