@@ -154,12 +154,13 @@ static void count_one(Attribution *attribution, Why *why, Tally *tally, uint32_t
 /* Returns the largest culprit that illustrates the main mechanism, or else the largest. */
 static const CulpritEntry *typical_culprit(const GList *sorted, const Mechanisms *mechanisms)
 {
+    const CulpritEntry *largest = sorted->data;
     for (const GList *item = sorted; item; item = item->next) {
         const CulpritEntry *entry = item->data;
         if (mechanisms_suggest(mechanisms, entry->culprit.cause))
             return entry;
     }
-    return sorted->data;
+    return largest;
 }
 
 void attribution_count(Attribution *attribution, Why *why, uint32_t *publication, NodeId *node)
