@@ -253,7 +253,6 @@ void inproc_cut(Pipe *pipe);                    /* closes this end; the peer is 
 
 int session_bind(Endpoint *endpoint);           /* zeromq_session.c */
 void session_connect(Pipe *pipe);
-void session_pump(Pipe *pipe);                  /* sends queued messages while the connection accepts them */
-/* Calls session_pump() after the current event.  The application can add more messages to the queue before that. */
+/* Sends the queued messages after the current event.  The application can add more messages to the queue before that. */
 void session_flush(Pipe *pipe);
 void session_close(Pipe *pipe);                 /* releases the connection and all timers */

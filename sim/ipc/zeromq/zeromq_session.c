@@ -22,7 +22,8 @@ static void send_heartbeat(Pipe *pipe)
     pipe->heartbeat = ZMTP_MESSAGE;
 }
 
-void session_pump(Pipe *pipe)
+/* Sends queued messages while the connection accepts them. */
+static void session_pump(Pipe *pipe)
 {
     Parcel parcel;
     bool credit = false, room = false;
