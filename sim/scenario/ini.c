@@ -19,7 +19,8 @@ static void section_free(gpointer data)
 {
     Section *section = data;
     g_array_unref(section->entries);
-    if (g_hash_table_lookup(section->index, section) == section) g_hash_table_remove(section->index, section);
+    if (g_hash_table_size(section->index) && g_hash_table_lookup(section->index, section) == section)
+        g_hash_table_remove(section->index, section);
     g_free(data);
 }
 
@@ -47,6 +48,9 @@ Ini *ini_new(void)
 void ini_free(Ini *text)
 {
     if (!text) return;
+
+    /* A section can have its name from another text, which may be gone.  An empty index is not searched for it. */
+    g_hash_table_remove_all(text->index);
     g_ptr_array_unref(text->sections);
     g_hash_table_unref(text->index);
     g_string_chunk_free(text->strings);
