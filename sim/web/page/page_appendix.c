@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The appendix of a report: further tables, and all that is needed to repeat the study. */
 #include "core/each.h"
+#include "core/strv.h"
 #include "experiment/database/database.h"
 #include "report/stored/headline.h"
 #include "report/stored/joined.h"
@@ -71,8 +72,7 @@ static void add_supplied_values(const Page *page)
     if (!lines->len)
         return;
 
-    g_ptr_array_add(lines, NULL);
-    g_autofree char *code = g_strjoinv("\n", (char **)lines->pdata);
+    g_autofree char *code = strings_join(lines, "\n", "\n");
     document_paragraph(page->document, "Banyan chose these values for keys that the scenario does not write:");
     document_code(page->document, code);
 }
